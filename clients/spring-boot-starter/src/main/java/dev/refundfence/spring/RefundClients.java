@@ -1,7 +1,5 @@
 package dev.refundfence.spring;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
@@ -11,6 +9,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
@@ -81,9 +81,11 @@ final class RefundClients {
                     .build();
             WorkflowClient temporal = WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options);
             var client = new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
-            // Only logs, in the background, because the application must be able to start before Refund Fence or Temporal.
+            // Only logs, in the background, because the application must be able to start before Refund Fence or
+            // Temporal.
             var check = new Thread(
-                    () -> client.checkNamespace().ifPresent(problem -> LOG.error("Refunds cannot be requested: {}", problem)),
+                    () -> client.checkNamespace()
+                            .ifPresent(problem -> LOG.error("Refunds cannot be requested: {}", problem)),
                     "refund-fence-namespace-check");
             check.setDaemon(true);
             check.start();

@@ -1,12 +1,10 @@
 package dev.refundfence.engine.calls;
 
-import dev.refundfence.provider.PaymentReadException;
-import dev.refundfence.provider.StopReason;
-import org.jspecify.annotations.Nullable;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -18,6 +16,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A provider that ignores idempotency keys and pays every send, so that a second send is visible. */
 public final class ScriptedGateway implements ProviderGateway {

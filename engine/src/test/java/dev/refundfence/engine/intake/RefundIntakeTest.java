@@ -1,7 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import dev.refundfence.engine.fence.Jobs;
-import java.util.Objects;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.Capabilities;
@@ -26,6 +25,7 @@ import dev.refundfence.refund.ValidRefundRequest.Extras;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -114,7 +114,11 @@ class RefundIntakeTest {
 
         store.acceptances.accept(request);
 
-        String payload = store.transactions.read(sql -> sql.fetchSingle(OUTBOX_EVENTS, OUTBOX_EVENTS.JOB_ID.eq(Objects.requireNonNull(Jobs.find(sql, request.key())).getId())).getPayload());
+        String payload = store.transactions.read(sql -> sql.fetchSingle(
+                        OUTBOX_EVENTS,
+                        OUTBOX_EVENTS.JOB_ID.eq(Objects.requireNonNull(Jobs.find(sql, request.key()))
+                                .getId()))
+                .getPayload());
         assertThat(payload).containsPattern("\"refundable_minor\": ?6200");
     }
 

@@ -1,12 +1,11 @@
 package dev.refundfence.engine.intake;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.refundfence.provider.StopReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import org.junit.jupiter.api.AutoClose;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
@@ -52,9 +52,14 @@ class RegistrationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CREDENTIALS_REFUSED, correct them under refunds.providers.ledger", "UNREACHABLE, check refunds.providers.ledger.base-url"})
+    @CsvSource({
+        "CREDENTIALS_REFUSED, correct them under refunds.providers.ledger",
+        "UNREACHABLE, check refunds.providers.ledger.base-url"
+    })
     void failed_read_names_the_setting(StopReason reason, String fix) {
-        var registrations = new Registrations(store.transactions, new ScriptedGateway().failingToFindPayments(reason).alone());
+        var registrations = new Registrations(
+                store.transactions,
+                new ScriptedGateway().failingToFindPayments(reason).alone());
         var unread = new ValidPaymentRequest.ProviderRef("ledger", null, "wallet/unread");
 
         assertThat(registrations.register(new ValidPaymentRequest(StoreFixture.SHOP, "pay-unread", unread, null)))
