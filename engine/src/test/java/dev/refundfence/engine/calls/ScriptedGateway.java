@@ -4,6 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -15,6 +16,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A provider that ignores idempotency keys and pays every send, so that a second send is visible. */
 public final class ScriptedGateway implements ProviderGateway {
@@ -30,6 +33,7 @@ public final class ScriptedGateway implements ProviderGateway {
     private final List<String> movements = new CopyOnWriteArrayList<>();
     private final Queue<Function<SendRequest, ProviderResult>> script = new ConcurrentLinkedQueue<>();
     private volatile ProviderContract contract = StoreFixture.CONTRACT;
+    private volatile ProviderOutcome.@Nullable NotSent readFailure;
     private volatile Function<SendRequest, String> renderer = send -> "refund " + send.providerKey();
 
     /** What arrived, in order: "send" or "lookup", and the provider key. */
@@ -70,6 +74,21 @@ public final class ScriptedGateway implements ProviderGateway {
     public ScriptedGateway readingPayments() {
         contract = StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), true));
         return this;
+    }
+
+    /** Every search for a payment fails for this reason. */
+    public ScriptedGateway failingToFindPayments(StopReason reason) {
+        readFailure = new ProviderOutcome.NotSent(reason);
+        return readingPayments();
+    }
+
+    @Override
+    public @Nullable FoundPayment findPayment(String id) throws PaymentReadException {
+        ProviderOutcome.NotSent failure = readFailure;
+        if (failure != null) {
+            throw new PaymentReadException(failure);
+        }
+        return null;
     }
 
     public Providers alone() {
