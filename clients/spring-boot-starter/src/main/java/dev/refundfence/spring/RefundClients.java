@@ -9,12 +9,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** Creates the {@link RefundClient} that the properties describe. */
 final class RefundClients {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RefundClients.class);
     private static final String TEMPORAL_CLIENT = "dev.refundfence.workflow.contract.TemporalRefundClient";
 
     private RefundClients() {}
@@ -77,7 +80,16 @@ final class RefundClients {
                             settings.temporal().namespace(), own.getOptions().getNamespace()))
                     .build();
             WorkflowClient temporal = WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options);
-            return new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
+            var client = new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
+            // Only logs, in the background, because the application must be able to start before Refund Fence or
+            // Temporal.
+            var check = new Thread(
+                    () -> client.checkNamespace()
+                            .ifPresent(problem -> LOG.error("Refunds cannot be requested: {}", problem)),
+                    "refund-fence-namespace-check");
+            check.setDaemon(true);
+            check.start();
+            return client;
         }
     }
 }

@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.ScriptedGateway;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
-import dev.refundfence.refund.ValidRefundRequest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
@@ -28,8 +27,8 @@ class RegistrationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
-    void new_payment_needs_a_currency_that_is_in_use(String currency) {
+    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "RUR", "VEF"})
+    void rejects_funds_metals_and_old_currencies(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOfSatisfying(
                         RegisterAnswer.Refused.class,
@@ -45,15 +44,29 @@ class RegistrationsTest {
                         refused -> assertThat(refused.message()).startsWith("captured_minor: "));
     }
 
-    @Test
-    void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
-        String payment = store.payment(100, "HRK");
-        ValidRefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
+    @ParameterizedTest
+    @ValueSource(strings = {"BGN", "ANG", "HRK", "SLL", "ZWL", "VES", "XOF", "XCD"})
+    void accepts_current_and_recently_withdrawn_currencies(String currency) {
+        assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
+                .isInstanceOf(RegisterAnswer.Registered.class);
+    }
 
-        assertThat(register(payment, "debit-" + payment, new Money(100, "HRK")))
-                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
-        assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
-        assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
+    @ParameterizedTest
+    @CsvSource({
+        "CREDENTIALS_REFUSED, correct them under refunds.providers.ledger",
+        "UNREACHABLE, check refunds.providers.ledger.base-url"
+    })
+    void failed_read_names_the_setting(StopReason reason, String fix) {
+        var registrations = new Registrations(
+                store.transactions,
+                new ScriptedGateway().failingToFindPayments(reason).alone());
+        var unread = new ValidPaymentRequest.ProviderRef("ledger", null, "wallet/unread");
+
+        assertThat(registrations.register(new ValidPaymentRequest(StoreFixture.SHOP, "pay-unread", unread, null)))
+                .isInstanceOfSatisfying(RegisterAnswer.Refused.class, refused -> {
+                    assertThat(refused.code()).isEqualTo(RefusalCode.PROVIDER_UNAVAILABLE);
+                    assertThat(refused.message()).contains(fix);
+                });
     }
 
     private static RegisterAnswer register(String id, String atProvider, Money captured) {

@@ -165,6 +165,7 @@ final class SampleRefund {
                 state.isClosed() ? null : reviewReason == null ? "a_raw_code" : "the details of the review",
                 reviewReason,
                 failureCode,
+                null,
                 PROVIDER_KEY,
                 providerRefundId,
                 null,
