@@ -51,7 +51,7 @@ public final class RejectionMessages {
                 ? "all: what is left of the payment is not known yet, because another refund is open, may have come back, or is"
                 : "amount_minor: you requested " + request.amount() + ", but only "
                         + new Money(leftMinor, request.amount().currency())
-                        + " is left of the payment for now, because another refund awaits its approval or is";
+                        + " is left of the payment for now, because another refund awaits an approval or a review, or is";
         return new Refused(
                 RefusalCode.BALANCE_UNDECIDED,
                 problem + " reported and not confirmed; nothing was stored: ask again later with the same key");
