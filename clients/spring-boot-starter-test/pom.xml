@@ -36,6 +36,7 @@
               <dependency>dev.refundfence:*</dependency>
               <dependency>org.assertj:*</dependency>
             </ignoredUsedUndeclaredDependencies>
+            <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
           </configuration>
         </plugin>
       </plugins>

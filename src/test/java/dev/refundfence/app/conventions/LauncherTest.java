@@ -108,7 +108,8 @@ class LauncherTest {
 
         assertThat(in(home, "install -o")).contains(" -o install\n").endsWith("exit 0");
         assertThat(in(home, "install -s ci.xml --repository file:/srv/maven --server=shop"))
-                .contains(" -s ci.xml -Dmaven.install.skip -DaltDeploymentRepository=shop::file:/srv/maven deploy\n");
+                .contains(
+                        " -s ci.xml -Dmaven.install.skip -DdeployAtEnd -DaltDeploymentRepository=shop::file:/srv/maven deploy\n");
         assertThat(in(home, "install --repository /srv/maven"))
                 .contains("must be a URL")
                 .endsWith("exit 2");
