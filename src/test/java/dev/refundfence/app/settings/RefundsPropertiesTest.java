@@ -424,7 +424,7 @@ class RefundsPropertiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3s, PT30S", "30s, PT71S"})
+    @CsvSource({"3s, PT30S", "30s, PT98S"})
     void lease_grows_with_the_time_outs(String readTimeout, Duration lease) {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 

@@ -198,15 +198,14 @@ class FencedCallsTest {
         assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
     }
 
-    @ParameterizedTest
-    @CsvSource({"6, begun", "13, stalled"})
-    void payment_read_extends_the_time_to_begin_by_one_request(int seconds, String result) {
+    @Test
+    void slow_payment_read_does_not_stop_the_send() {
         FencedCalls calls = readingCalls(FencedCalls.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.held();
-        store.rows.goesBy(fence.jobId(), seconds + " SECOND");
+        store.rows.goesBy(fence.jobId(), "18 SECOND");
 
         assertThat(AnswerWord.of(StoreFixture.begin(calls, fence, NextAction.SEND)))
-                .isEqualTo(result);
+                .isEqualTo("begun");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -351,11 +352,23 @@ public record ProviderContract(
     }
 
     /**
-     * The time-out of the slowest call: a look-up, or a send with one request that fetches the payment first. A fetch of several requests
-     * counts as one. A worker's exclusive claim on a refund always lasts longer than this.
+     * How long a lookup, or a send with the read of its payment, takes if the provider uses the whole read timeout for every request. A
+     * worker's claim on a refund lasts longer than this, so that a slow provider can finish the call.
      */
     public Duration longestCallTimeout() {
-        return exchangeTimeout(Math.max(canReadRefundsOfPayment() ? 2 : 1, lookup.maxRequests()));
+        Duration read = httpLimits.readTimeout().multipliedBy(requestsPerLaterSend() - 1);
+        return Collections.max(List.of(read.plus(exchangeTimeout(1)), exchangeTimeout(lookup.maxRequests())));
+    }
+
+    /**
+     * How many HTTP requests a send takes, with the read of its payment, if that payment has earlier refunds. We measured five at Stripe,
+     * and three at a provider that only lists refunds, such as our ledger.
+     */
+    public int requestsPerLaterSend() {
+        if (capabilities.readsPayment()) {
+            return 5;
+        }
+        return canReadRefundsOfPayment() ? 3 : 1;
     }
 
     /** How many HTTP requests sending a refund usually takes, including the one that fetches its payment first. */

@@ -34,7 +34,6 @@ import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -56,11 +55,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure. The facts are read under the payment's lock, so no other transaction can change them before the send is recorded.
  */
 public final class SendRules {
-
-    // Measured HTTP requests, with the read: a payment's second refund takes five at Stripe, and any refund takes
-    // three at a provider that only lists refunds, such as our ledger.
-    private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
-    private static final int REQUESTS_WITH_LIST = 3;
 
     /**
      * The first row that applies stops the call. {@code onAnyCall} rows apply to sends and lookups, and {@code onSend} rows to sends.
@@ -205,10 +199,9 @@ public final class SendRules {
      * number when the requests are made.
      */
     public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds) {
-        if (contract.capabilities().readsPayment()) {
-            return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
-        }
-        return contract.canReadRefundsOfPayment() ? REQUESTS_WITH_LIST : 1;
+        return contract.capabilities().readsPayment() && !hasEarlierRefunds
+                ? contract.requestsPerSend()
+                : contract.requestsPerLaterSend();
     }
 
     // The conditions of TABLE, in its order. A method named ...Note returns the note, or null if its row does not
@@ -353,10 +346,10 @@ public final class SendRules {
                 .isAfter(facts.claim().leaseUntil());
     }
 
+    // A call that began with a read is already under way. However slow the provider is, only the lease limits it.
     private static boolean isClaimTooOld(SendFacts facts) {
-        Duration timeForRead =
-                facts.payout().read() instanceof Described ? contract(facts).exchangeTimeout(1) : Duration.ZERO;
-        return facts.now().isAfter(facts.claim().beginBy().plus(timeForRead));
+        return !(facts.payout().read() instanceof Described)
+                && facts.now().isAfter(facts.claim().beginBy());
     }
 
     private static String capturedDiffersNote(PayoutFacts facts) {

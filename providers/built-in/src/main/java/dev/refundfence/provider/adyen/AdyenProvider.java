@@ -34,7 +34,7 @@ public final class AdyenProvider extends BuiltInProvider {
                     TimeLimits.HOUR_THEN_DAILY,
                     Duration.ofDays(3),
                     Duration.ofDays(1)))
-            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 5))
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(15), 5))
             .with(new Capabilities(true, true, AdyenAmounts.REDUCED_DECIMALS))
             .with(AdyenFields.DECLARED);
 

@@ -40,7 +40,7 @@ public final class MollieProvider extends BuiltInProvider {
                     TimeLimits.HOUR_THEN_DAILY,
                     Duration.ofDays(30),
                     Duration.ofDays(1)))
-            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 2))
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(15), 2))
             // Some Mollie accounts may refund more than was paid, so we read the payment before each send.
             .with(new Capabilities(false, true, Map.of(), true));
 

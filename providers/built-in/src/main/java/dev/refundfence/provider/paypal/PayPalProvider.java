@@ -35,7 +35,7 @@ public final class PayPalProvider extends BuiltInProvider {
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(6), Resend.REPLAYS_ACCEPTED))
             .with(LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
             .with(ProviderContract.NO_GUARANTEES.timeLimits().withWebhookFallbackPolling(TimeLimits.HOUR_THEN_DAILY))
-            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(15), 2))
             // The payment is fetched before each send, because only PayPal's API can confirm a dispute: a webhook's
             // body can be forged.
             .with(new Capabilities(false, true, REDUCED_DECIMALS, true));

@@ -46,7 +46,7 @@ public final class StripeContract {
 
     // A live account has 25 requests a second for each endpoint, and our read and our send use different ones. We take
     // half of those 50, because the merchant's other systems use the same account. A sandbox has 25 in all.
-    private static final HttpLimits HTTP_LIMITS = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 25);
+    private static final HttpLimits HTTP_LIMITS = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(15), 25);
 
     // The three booleans, in order: a webhook is no proof, because they arrive late, twice and in any order. Partial
     // refunds are possible. The payment is read before each send, to check its currency, which a refund request does

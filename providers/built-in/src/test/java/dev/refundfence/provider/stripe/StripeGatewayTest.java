@@ -208,10 +208,11 @@ class StripeGatewayTest {
     }
 
     @Test
-    void a_look_up_fits_into_the_usual_lease() {
+    void claim_covers_five_slow_requests() {
         var contract = gateway(UNREACHABLE).contract();
 
-        assertThat(contract.exchangeTimeout(contract.lookup().maxRequests())).isLessThan(Duration.ofSeconds(25));
+        assertThat(contract.longestCallTimeout())
+                .isGreaterThan(contract.httpLimits().readTimeout().multipliedBy(5));
         assertThat(contract.resendWindow()).isBetween(Duration.ofHours(22), Duration.ofHours(23));
     }
 
