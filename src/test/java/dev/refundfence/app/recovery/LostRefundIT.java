@@ -68,7 +68,7 @@ class LostRefundIT {
         assertThat(endRecoveryMode("data_lost").status()).isEqualTo(200);
         refund.ask();
         refund.deliverEvent(1);
-        List.of("ledger", "stripe", "adyen", "paypal", "mollie").forEach(operators::resume);
+        List.of("ledger", "stripe", "adyen", "adyenuk", "paypal", "mollie").forEach(operators::resume);
 
         assertThat(refund.awaitDecision()).isEqualTo("succeeded");
         assertThat(refund.moved()).containsExactly(4_500L);

@@ -3,6 +3,7 @@ package dev.refundfence.app.support;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.http.webhook.Receiver;
@@ -33,7 +34,7 @@ public final class SharedStack {
     /** The provider {@code stripe}. */
     public static final FakeStripe STRIPE;
 
-    /** The other providers that have a fake, by name. */
+    /** The other providers that have a fake, by name. {@code adyenuk} is a second merchant account at Adyen. */
     public static final Map<String, FakeProvider> OTHERS = new HashMap<>();
 
     /** Receives the events of all refunds. */
@@ -67,6 +68,9 @@ public final class SharedStack {
                 OTHERS.put(name, FakeProvider.start(name));
                 others.putAll(OTHERS.get(name).environment(name));
             }
+            OTHERS.put("adyenuk", new FakeAdyen("ShopUK", "U"));
+            others.putAll(OTHERS.get("adyenuk").environment("adyenuk"));
+            others.put("REFUNDS_PROVIDERS_ADYENUK_TYPE", "adyen");
             for (String name : List.of("STRIPE", "ADYEN", "PAYPAL", "MOLLIE")) {
                 others.put("REFUNDS_PROVIDERS_" + name + "_SEND_REASON", "true");
                 others.put("REFUNDS_PROVIDERS_" + name + "_ORDER_NUMBER_FROM", "metadata.order");

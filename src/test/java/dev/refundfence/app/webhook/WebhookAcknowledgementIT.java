@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.RawRequest;
+import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
@@ -21,7 +23,10 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +50,11 @@ class WebhookAcknowledgementIT {
     static void start() {
         shop = Shop.at(SharedStack.STACK, CALLER);
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        // The desk shows only the oldest orphans, so dismiss those of other classes.
+        shop.updates
+                .sql("INSERT IGNORE INTO dismissed_orphans (observation_id, dismissed_by, at)"
+                        + " SELECT id, 'test', UTC_TIMESTAMP(6) FROM provider_observations WHERE job_id IS NULL")
+                .update();
     }
 
     @AfterAll
@@ -74,6 +84,9 @@ class WebhookAcknowledgementIT {
             stripe | {"id":"evt_thin_dispute","type":"v1.charge.dispute.created","related_object":{"id":"dp_thin"}}
             mollie | {"id":"event_thin","type":"chargeback.received","entityId":"chb_thin","_links":{"self":{}}}
             paypal | {"id":"WH-odd","event_type":"PAYMENT.CAPTURE.REFUNDED","resource":{"total":"5.00"}}
+            paypal | {"id":"WH-invoice","event_type":"INVOICING.INVOICE.REFUNDED"}
+            mollie | {"id":"event_new","type":"payment.charged_back","entityId":"tr_new"}
+            stripe | {"id":"evt_new","type":"payment_intent.reversed"}
             """)
     void an_event_that_is_not_understood_is_stored_whole(String provider, String event) throws Exception {
         assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
@@ -84,6 +97,91 @@ class WebhookAcknowledgementIT {
                         .query(String.class)
                         .list())
                 .contains(event);
+    }
+
+    @Test
+    void one_adyen_webhook_serves_two_merchant_accounts() throws Exception {
+        FakeProvider uk = fake("adyenuk");
+        String first = "CASE46PAYMENT001";
+        String second = "CASE46PAYMENT002";
+        for (String payment : List.of(first, second)) {
+            uk.capture(payment, 10_000, "EUR");
+            shop.register(
+                    payment, new Payment.ProviderRef("adyenuk", "ShopUK/test", payment), new Money(10_000, "EUR"));
+        }
+
+        shop.refunds().request(new NewRefund(first, first, new Money(3_000, "EUR")));
+        shop.awaitAttempt(first, "send pending");
+        assertThat(post("adyen", uk.signedWebhook(uk.events().getLast()))).isEqualTo(200);
+
+        uk.refundInDashboard(second, 3_000);
+        assertThat(post("adyen", uk.signedWebhook(uk.events().getLast()))).isEqualTo(200);
+        shop.refunds().request(new NewRefund(second, second, new Money(3_000, "EUR")));
+        shop.await(
+                "a review or a send",
+                second,
+                () -> shop.state(second).equals("manual_review")
+                        || shop.attempts(second).contains("send pending"));
+
+        shop.backdateSends(first, "4 DAY");
+        shop.await("its end", first, () -> Set.of("succeeded", "manual_review").contains(shop.state(first)));
+
+        assertThat(List.of(first, second))
+                .map(payment -> shop.stateAndReason(payment) + " " + uk.paidOrPendingAmounts(payment))
+                .containsExactly("succeeded [3000]", "manual_review possible_duplicate [3000]");
+        assertThat(shop.refunds().cancel(second)).isEqualTo(Cancellation.CANCELLED);
+    }
+
+    @Test
+    void each_item_of_a_delivery_goes_to_its_own_account() throws Exception {
+        String ours = register(10_000);
+        String uk = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+        shop.register(uk, new Payment.ProviderRef("adyenuk", "ShopUK/test", uk), new Money(10_000, "EUR"));
+        String items = Stream.of(
+                        ADYEN.signedEventJson("OFFRANCE", ours, "ShopFR", "", "1000", "EUR", "REFUND", "true"),
+                        ADYEN.signedEventJson("OFTHEUK", uk, "ShopUK", "", "3000", "EUR", "REFUND", "true"),
+                        event(ours, "REFUND", "true", 2_000))
+                .map(body -> body.substring(body.indexOf('[') + 1, body.lastIndexOf(']')))
+                .collect(Collectors.joining(",", "{\"live\":\"false\",\"notificationItems\":[", "]}"));
+
+        assertThat(post("adyen", ADYEN.signedWebhook(items))).isEqualTo(200);
+
+        assertThat(List.of(refundable(ours), refundable(uk))).containsExactly("8000", "7000");
+        assertThat(orphansPage())
+                .contains("OFFRANCE", "Adyen · from another account: ShopFR/test")
+                .doesNotContain("OFTHEUK");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            stripe | re_live     | {"id":"evt_live","livemode":true,"type":"refund.created","data":{"object":\
+            {"object":"refund","id":"re_live","charge":"ch_live","amount":500,"currency":"eur","status":"succeeded"}}}
+            stripe | pi_sellers  | {"id":"evt_sellers","account":"acct_9","type":"charge.dispute.closed","data":{"object":\
+            {"id":"dp_sellers","payment_intent":"pi_sellers","amount":500,"currency":"eur","status":"lost"}}}
+            stripe | ch_unknown  | {"id":"evt_total","type":"charge.refunded","data":{"object":\
+            {"object":"charge","id":"ch_unknown","amount_refunded":500,"currency":"eur"}}}
+            mollie | tr_live     | {"id":"event_live","type":"chargeback.received","_embedded":{"entity":\
+            {"id":"chb_live","mode":"live","paymentId":"tr_live","amount":{"value":"5.00","currency":"EUR"}}}}
+            mollie | tr_unknown  | {"id":"event_unknown","type":"chargeback.received","_embedded":{"entity":\
+            {"id":"chb_unknown","paymentId":"tr_unknown","amount":{"value":"5.00","currency":"EUR"}}}}
+            paypal | TAKENBACK01 | {"event_type":"PAYMENT.CAPTURE.REVERSED","resource":{"id":"TAKENBACK01"}}
+            """)
+    void money_that_fits_no_registered_payment_is_listed(String provider, String id, String event) throws Exception {
+        assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
+
+        assertThat(orphansPage()).contains(id);
+    }
+
+    @Test
+    void a_chargeback_is_listed_until_its_payment_is_registered() throws Exception {
+        String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+        post("adyen", ADYEN.signedWebhook(event(payment, "SECOND_CHARGEBACK", "true", 4_000)));
+        assertThat(orphansPage()).contains(payment, "Adyen · refund or dispute of a payment that is not registered");
+
+        register(payment, 10_000);
+
+        assertThat(orphansPage()).doesNotContain(payment);
+        assertThat(refundable(payment)).isEqualTo("6000");
     }
 
     @Test
@@ -213,6 +311,10 @@ class WebhookAcknowledgementIT {
         return new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
                 .get("/v1/payments/" + payment)
                 .text("refundable_minor");
+    }
+
+    private static String orphansPage() {
+        return RefusalScene.desk().open("/desk/many?cause=orphans").text();
     }
 
     private static FakeProvider fake(String provider) {

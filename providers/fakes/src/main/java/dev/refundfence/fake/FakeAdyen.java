@@ -24,7 +24,6 @@ public final class FakeAdyen extends FakeProvider {
     /** The status of a refund whose {@code REFUND} event has {@code "success":"false"}. */
     public static final String REFUSED = "REFUSED";
 
-    private static final String MERCHANT = "ShopECOM";
     private static final String API_KEY = "AQE-fake-key";
     private static final String HMAC_KEY = "5A".repeat(32);
     private static final String WEBHOOK_LOGIN = "adyen:fake-password";
@@ -32,12 +31,26 @@ public final class FakeAdyen extends FakeProvider {
             Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
     private static final Map<String, Integer> NON_ISO_DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
 
+    private final String merchant;
+    private final String refundIdPrefix;
     private final Set<String> klarnaPayments = new HashSet<>();
     private final Map<String, String> nextRefusalByPayment = new HashMap<>();
     private final Map<String, String> refusalReasonByPayment = new HashMap<>();
 
+    /** The merchant account {@code ShopECOM}. */
     public FakeAdyen() throws IOException {
+        this("ShopECOM", "R");
+    }
+
+    /**
+     * A merchant account of the same company, so its webhooks have the same HMAC key and login.
+     *
+     * @param refundIdPrefix a capital letter that keeps this account's refund ids apart from those of the others
+     */
+    public FakeAdyen(String merchant, String refundIdPrefix) throws IOException {
         super(new StatusNames("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
+        this.merchant = merchant;
+        this.refundIdPrefix = refundIdPrefix;
         startServer();
     }
 
@@ -46,7 +59,7 @@ public final class FakeAdyen extends FakeProvider {
         String[] login = WEBHOOK_LOGIN.split(":", 2);
         return Map.of(
                 "account",
-                MERCHANT + "/test",
+                merchant + "/test",
                 "api-key",
                 API_KEY,
                 "webhook-secrets",
@@ -100,7 +113,7 @@ public final class FakeAdyen extends FakeProvider {
         return signedEventJson(
                 "C" + id.substring(1),
                 id,
-                MERCHANT,
+                merchant,
                 "the shop's order",
                 wireAmount(payment.captured(), payment.currency()),
                 payment.currency(),
@@ -115,7 +128,7 @@ public final class FakeAdyen extends FakeProvider {
 
     @Override
     String refundId(int number) {
-        return String.format(Locale.ROOT, "R%015d", number);
+        return String.format(Locale.ROOT, "%s%015d", refundIdPrefix, number);
     }
 
     @Override
@@ -126,7 +139,7 @@ public final class FakeAdyen extends FakeProvider {
         publishEvent(number -> signedEventJson(
                         refund.id(),
                         refund.payment(),
-                        MERCHANT,
+                        merchant,
                         refund.references().getOrDefault("reference", "the shop's order"),
                         wireAmount(refund.amount(), currency),
                         currency,
@@ -144,7 +157,7 @@ public final class FakeAdyen extends FakeProvider {
         publishEvent(number -> signedEventJson(
                 "D" + payment.id().substring(1),
                 Set.of("NOTIFICATION_OF_CHARGEBACK", "CHARGEBACK").contains(status) ? payment.id() : "",
-                MERCHANT,
+                merchant,
                 "the shop's order",
                 wireAmount(disputedAmount(payment), payment.currency()),
                 payment.currency(),
@@ -194,7 +207,7 @@ public final class FakeAdyen extends FakeProvider {
 
     @Override
     Reply refundOrRefuse(RefundRequest send) {
-        if (!MERCHANT.equals(send.references().get("merchantAccount"))) {
+        if (!merchant.equals(send.references().get("merchantAccount"))) {
             return error(403, "901", "security");
         }
         if (send.references().getOrDefault("reference", "").length() > 80
@@ -239,7 +252,7 @@ public final class FakeAdyen extends FakeProvider {
             {"merchantAccount":"%s","paymentPspReference":"%s","pspReference":"%s","reference":"%s","status":"received",\
             "amount":{"currency":"%s","value":%s}}\
             """.formatted(
-                        MERCHANT,
+                        merchant,
                         refund.payment(),
                         refund.id(),
                         refund.references().getOrDefault("reference", ""),
