@@ -31,6 +31,7 @@ import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
@@ -96,6 +97,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     DisputeInbox.class,
     LowBalances.class,
     EvidenceInbox.class,
+    WebhookInbox.class,
     Reviews.class,
     WorkList.class,
     DataLossDetector.class,

@@ -4,14 +4,12 @@ import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.inbox.WebhookInbox;
+import dev.refundfence.engine.inbox.WebhookInbox.Reading;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
-import dev.refundfence.provider.Dispute;
-import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
@@ -45,11 +43,16 @@ class WebhookController {
     // By provider name. A provider without webhook secrets has no endpoint.
     private final Map<String, Endpoint> endpoints = new HashMap<>();
     private final Set<String> providerNames;
-    private final EvidenceInbox inbox;
+    private final WebhookInbox inbox;
     private final Bulkhead bulkhead;
 
     /** One provider's webhook reader, with the provider and account under which its webhooks are stored. */
-    private record Endpoint(Origin origin, WebhookReader reader) {}
+    private record Endpoint(String type, Origin origin, WebhookReader reader) {
+
+        Reading read(Map<String, List<String>> headers, byte[] body) {
+            return new Reading(origin, reader.read(headers, body));
+        }
+    }
 
     /** The problem codes that only webhooks get. */
     private enum WebhookProblem implements ProblemCode {
@@ -69,14 +72,18 @@ class WebhookController {
         }
     }
 
-    WebhookController(RefundsProperties properties, Providers providers, EvidenceInbox inbox, Bulkhead bulkhead) {
+    WebhookController(RefundsProperties properties, Providers providers, WebhookInbox inbox, Bulkhead bulkhead) {
         properties.enabledProviders().forEach((name, provider) -> {
             ProviderSettings settings = provider.settings();
             if (!settings.webhookSecrets().isEmpty()) {
                 var origin = Origin.ofWebhooks(
                         name, settings.account(), providers.get(name).contract());
                 endpoints.put(
-                        name, new Endpoint(origin, provider.installedType().webhookReader(settings)));
+                        name,
+                        new Endpoint(
+                                provider.type(),
+                                origin,
+                                provider.installedType().webhookReader(settings)));
             }
         });
         this.providerNames = properties.enabledProviders().keySet();
@@ -100,22 +107,38 @@ class WebhookController {
             }
             throw new ProblemException(RequestProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
-        WebhookMessage message;
+        Map<String, List<String>> headers = headers(request);
+        byte[] body;
+        Reading addressed;
         try {
-            message = endpoint.reader()
-                    .read(headers(request), RequestReader.readBytes(request, WebhookReader.MAX_BODY_BYTES));
-            if (needsDatabase(message)) {
+            body = RequestReader.readBytes(request, WebhookReader.MAX_BODY_BYTES);
+            addressed = endpoint.read(headers, body);
+            if (needsDatabase(addressed.message())) {
                 bulkhead.acquireForRequest(Bulkhead.Principal.provider(provider), request);
             }
         } catch (ProblemException refused) {
             LOG.warn("A webhook for {} was refused: {}", provider, refused.getMessage());
             throw refused;
         }
-        storeIgnoreOrReject(endpoint, message);
+        if (addressed.message() instanceof WebhookMessage.Rejected rejected) {
+            logRefusal(provider, rejected.why());
+            throw toProblem(provider, rejected);
+        }
+        inbox.store(
+                addressed,
+                needsDatabase(addressed.message()) ? readAsOtherAccounts(endpoint, headers, body) : List.of());
         String acknowledgement = endpoint.reader().acknowledgement();
         return acknowledgement == null
                 ? ResponseEntity.noContent().build()
                 : ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(acknowledgement);
+    }
+
+    /** One webhook may serve several accounts, so the other providers of the same type read it too, each with its own secrets. */
+    private List<Reading> readAsOtherAccounts(Endpoint addressed, Map<String, List<String>> headers, byte[] body) {
+        return endpoints.values().stream()
+                .filter(other -> other.type().equals(addressed.type()) && !other.equals(addressed))
+                .map(other -> other.read(headers, body))
+                .toList();
     }
 
     private static boolean needsDatabase(WebhookMessage message) {
@@ -141,62 +164,6 @@ class WebhookController {
                 new ProblemException(WebhookProblem.SIGNATURE_UNVERIFIABLE, "repeat the webhook later");
             case WebhookMessage.WrongFormat(String why) -> new ProblemException(RequestProblem.BODY_INVALID, why);
         };
-    }
-
-    private void storeIgnoreOrReject(Endpoint endpoint, WebhookMessage message) {
-        String provider = endpoint.origin().provider();
-        switch (message) {
-            case WebhookMessage.Batch batch -> batch.messages().forEach(each -> storeIgnoreOrReject(endpoint, each));
-            case WebhookMessage.OfSeller ofSeller ->
-                storeIgnoreOrReject(endpoint, inbox.unwrap(endpoint.origin(), ofSeller));
-            case WebhookMessage.Rejected rejected -> {
-                logRefusal(provider, rejected.why());
-                throw toProblem(provider, rejected);
-            }
-            case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
-            case WebhookMessage.Disputed(Dispute dispute) -> {
-                if (inbox.store(endpoint.origin(), dispute)) {
-                    LOG.warn("payment_disputed: {} reported {}", provider, dispute);
-                }
-            }
-            case WebhookMessage.Hinted hinted -> inbox.store(endpoint.origin(), hinted.hint());
-            case WebhookMessage.Uncollected uncollected -> inbox.storeUncollected(endpoint.origin(), uncollected);
-            case WebhookMessage.Collected collected -> inbox.reverseUncollected(endpoint.origin(), collected);
-            case WebhookMessage.CaptureChanged changed ->
-                inbox.wakeRefundsAwaitingCapture(endpoint.origin(), changed.providerPaymentIds());
-            case WebhookMessage.Ignored ignored
-            when ignored.warning() != null ->
-                LOG.warn("A webhook for {} was ignored, and may have mattered: {}", provider, ignored.warning());
-            case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
-        }
-    }
-
-    private void store(Endpoint endpoint, ProviderEvent event) {
-        String provider = endpoint.origin().provider();
-        switch (inbox.store(endpoint.origin(), event)) {
-            // This is normal: a webhook with only the provider's refund id often arrives before the reply to our refund
-            // request tells us that id.
-            case InboxAnswer.Unmatched stored
-            when event.isChangeNotice() ->
-                LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
-            case InboxAnswer.Unmatched stored
-            when event.isUnreadable() ->
-                LOG.warn(
-                        "{} sent an event that we do not understand. It is stored whole as orphan {}."
-                                + " If the webhook sends thin or simple payloads, choose full ones",
-                        provider,
-                        stored.observationId());
-            case InboxAnswer.Unmatched stored ->
-                LOG.warn(
-                        "{} reported a refund that matches none of ours: observation {}",
-                        provider,
-                        stored.observationId());
-            case InboxAnswer.OutsideRefund stored ->
-                LOG.info("{} reported a refund made elsewhere: observation {}", provider, stored.observationId());
-            case InboxAnswer.Matched stored ->
-                LOG.info("{} sent a webhook about {}", provider, stored.refund().key());
-            case InboxAnswer.Duplicate again -> LOG.info("A webhook from {} was a duplicate", provider);
-        }
     }
 
     private static Map<String, List<String>> headers(HttpServletRequest request) {

@@ -61,7 +61,7 @@ class SellersIT {
     }
 
     @Test
-    void a_payment_from_the_desk_waits_for_its_sellers_balance_and_other_events_are_no_orphans()
+    void a_payment_from_the_desk_waits_for_its_sellers_balance_and_other_events_are_orphans()
             throws InterruptedException {
         STRIPE.captureDirectCharge("acct_broke", "pi_broke", 4_500, "EUR", 0);
         STRIPE.captureDirectCharge("acct_broke", "pi_unregistered", 4_500, "EUR", 0);
@@ -87,11 +87,12 @@ class SellersIT {
                 .findFirst()
                 .orElseThrow());
         assertThat(SHOP.updates
-                        .sql("SELECT COUNT(*) FROM provider_observations WHERE provider_refund_id = ?")
+                        .sql(
+                                "SELECT CONCAT(status_word, ' ', provider_account) FROM provider_observations WHERE provider_refund_id = ?")
                         .param(STRIPE.refundIds("pi_unregistered").getFirst())
-                        .query(Long.class)
-                        .single())
-                .isZero();
+                        .query(String.class)
+                        .list())
+                .containsExactly("other_account acct_broke");
     }
 
     private String lookUp(String seller) {

@@ -2,6 +2,7 @@ package dev.refundfence.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
@@ -247,7 +248,6 @@ class Product {
     private final Stage.Adapter adapter;
     private final RefundRequests requests;
     private final Payments payments;
-    private final EvidenceInbox inbox;
     private final Claims claims;
     private final WorkerSteps steps;
     private final OutflowCalls outside;
@@ -291,7 +291,7 @@ class Product {
                         new Providers(Map.of()),
                         new ProviderControls(transactions)),
                 Duration.ZERO);
-        inbox = new EvidenceInbox(transactions);
+        var inbox = new EvidenceInbox(transactions);
         reader = new PaymentReader(providers, inbox);
         Duration lease = providers.claimDuration(PROVIDER, LEASE);
         claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
@@ -498,25 +498,12 @@ class Product {
         tick();
         Map<String, List<String>> headers = new HashMap<>();
         message.headers().forEach((name, value) -> headers.put(name, List.of(value)));
-        store(adapter.webhooks().read(headers, message.body().getBytes(UTF_8)));
-    }
-
-    private void store(WebhookMessage message) {
-        var source = Origin.ofWebhooks(PROVIDER, account(), gateway.contract());
-        switch (message) {
-            case WebhookMessage.Unverifiable unverifiable -> throw new IllegalStateException(unverifiable.why());
-            case WebhookMessage.Batch batch -> batch.messages().forEach(this::store);
-            case WebhookMessage.OfSeller ofSeller -> store(inbox.unwrap(source, ofSeller));
-            case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
-            case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
-            case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
-            case WebhookMessage.Uncollected uncollected -> inbox.storeUncollected(source, uncollected);
-            case WebhookMessage.Collected collected -> inbox.reverseUncollected(source, collected);
-            case WebhookMessage.CaptureChanged changed ->
-                inbox.wakeRefundsAwaitingCapture(source, changed.providerPaymentIds());
-            case WebhookMessage.Rejected rejected -> {}
-            case WebhookMessage.Ignored ignored -> {}
+        WebhookMessage read = adapter.webhooks().read(headers, message.body().getBytes(UTF_8));
+        if (read instanceof WebhookMessage.Unverifiable unverifiable) {
+            throw new IllegalStateException(unverifiable.why());
         }
+        var source = Origin.ofWebhooks(PROVIDER, account(), gateway.contract());
+        new WebhookInbox(transactions).store(new WebhookInbox.Reading(source, read), List.of());
     }
 
     /** What the background work has planned, in one statement, because the simulator asks after every step. */

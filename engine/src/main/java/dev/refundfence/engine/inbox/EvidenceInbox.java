@@ -79,45 +79,6 @@ public final class EvidenceInbox {
         record Duplicate() implements InboxAnswer {}
     }
 
-    /**
-     * Returns what to store of a seller's webhook. Reads without a lock.
-     *
-     * <ul>
-     *   <li>Its message, if that is about a payment that is registered with this seller.
-     *   <li>{@link WebhookMessage.Ignored}, if it names another payment. If that payment is registered later, the read before each send
-     *       shows what the webhook has said.
-     *   <li>An unreadable event, which operators see as an orphan, if it names only a refund that we do not know. For example, the seller
-     *       repeats our 30.00 in the dashboard, and nothing else would ever tell us. The orphan names no refund, because a refund of an
-     *       unknown payment would hold up the sends of all sellers.
-     * </ul>
-     */
-    public WebhookMessage unwrap(Origin origin, WebhookMessage.OfSeller webhook) {
-        if (webhook.providerPaymentIds().isEmpty()
-                && webhook.message() instanceof WebhookMessage.Authentic(ProviderEvent event)
-                && event.isChangeNotice()) {
-            String refundId = Objects.requireNonNull(event.refundRef().providerRefundId());
-            if (isRefundOfSeller(origin, refundId, webhook.seller())) {
-                return webhook.message();
-            }
-            Json payload = Json.EMPTY.with("refund_without_payment", refundId).with("seller", webhook.seller());
-            return new WebhookMessage.Authentic(ProviderEvent.unreadable("refund/" + refundId, payload.toJson()));
-        }
-        boolean isRegistered = transactions.read(sql -> sql.fetchExists(
-                PAYMENTS,
-                isAnyPayment(origin.provider(), origin.account(), webhook.providerPaymentIds()),
-                PAYMENTS.SELLER.eq(webhook.seller())));
-        return isRegistered ? webhook.message() : new WebhookMessage.Ignored();
-    }
-
-    private boolean isRefundOfSeller(Origin origin, String providerRefundId, String seller) {
-        return transactions.read(sql -> sql.fetchExists(
-                OUTFLOWS.join(PAYMENTS)
-                        .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID)),
-                Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND),
-                OUTFLOWS.REFERENCE.eq(providerRefundId),
-                PAYMENTS.SELLER.eq(seller)));
-    }
-
     /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
     public InboxAnswer store(Origin origin, ProviderEvent event) {
         return store(origin, dedupKey(origin, event.id()), event);
@@ -223,13 +184,10 @@ public final class EvidenceInbox {
 
     /**
      * Stores a report that money may have left a payment of ours. The amount lowers the balance until the provider's list of refunds and
-     * disputes explains it.
+     * disputes explains it. Returns whether the payment is registered.
      */
-    public void store(Origin origin, PaymentHint hint) {
-        transactions.write(sql -> {
-            applyPaymentHint(sql, origin, hint);
-            return true;
-        });
+    public boolean store(Origin origin, PaymentHint hint) {
+        return transactions.write(sql -> applyPaymentHint(sql, origin, hint));
     }
 
     /**
@@ -267,8 +225,8 @@ public final class EvidenceInbox {
         }
     }
 
-    /** Applies the hint to the payments that it names, or has unregistered ones fetched later. */
-    private static void applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
+    /** Applies the hint to the payments that it names, or has unregistered ones fetched later. Returns whether any is registered. */
+    private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
         for (LockedPayment payment : payments) {
@@ -282,6 +240,7 @@ public final class EvidenceInbox {
                     .forEach(id -> PaymentReads.requestOnceRegistered(
                             sql, new Payment.ProviderRef(origin.provider(), origin.account(), id)));
         }
+        return !payments.isEmpty();
     }
 
     /** Stores a dispute's report, and blocks or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
@@ -412,7 +371,7 @@ public final class EvidenceInbox {
                         PAYMENTS.SELLER.isDistinctFrom(ours.payment.row().getSeller()));
     }
 
-    private static Condition isAnyPayment(String provider, String account, List<String> providerPaymentIds) {
+    static Condition isAnyPayment(String provider, String account, List<String> providerPaymentIds) {
         return DSL.and(
                 PAYMENTS.PROVIDER.eq(provider),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(account),

@@ -3,6 +3,7 @@ package dev.refundfence.engine.review;
 import static dev.refundfence.engine.schema.Tables.DISMISSED_ORPHANS;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 
 import dev.refundfence.engine.db.DatabaseClock;
@@ -51,6 +52,12 @@ public final class Orphans {
                     OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                     OUTFLOWS.CALLER.isNotNull()))
+            // An orphan about a dispute or a refunded total names its payment instead of a refund.
+            .and(notExists(
+                    PAYMENTS,
+                    PAYMENTS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
+                    PAYMENTS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
+                    PAYMENTS.PROVIDER_PAYMENT_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
             .and(notExists(
                     SAME_REFUND_REPORTS,
                     SAME_REFUND_REPORTS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),

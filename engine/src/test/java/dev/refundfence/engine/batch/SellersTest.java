@@ -3,7 +3,6 @@ package dev.refundfence.engine.batch;
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
-import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -21,16 +20,18 @@ import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.Orphans;
+import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
@@ -395,8 +396,15 @@ class SellersTest {
         registrations.register(payment(1, CLUB));
         registrations.register(payment(2, null));
 
-        assertThat(List.of(isKept(CLUB, "pi_1"), isKept(BAND, "pi_1"), isKept(CLUB, "pi_2"), isKept(CLUB, "pi_3")))
-                .containsExactly(true, false, false, false);
+        deliver(refundedTotal(CLUB, "pi_1", 100));
+        deliver(refundedTotal(BAND, "pi_1", 200));
+        deliver(refundedTotal(CLUB, "pi_2", 300));
+        deliver(refundedTotal(CLUB, "pi_3", 400));
+
+        assertThat(List.of("order-1", "order-2"))
+                .map(id -> store.payments.find(SHOP, id).orElseThrow().outsideMinor())
+                .containsExactly(100L, 0L);
+        assertThat(orphans()).containsExactly(BAND + " pi_1", CLUB + " pi_2", CLUB + " pi_3");
     }
 
     @Test
@@ -432,9 +440,7 @@ class SellersTest {
         fixture.runAndSend();
 
         assertThat(stripe.paidOrPendingAmounts("pi_9")).containsExactly(1_500L);
-        List<String> orphans = store.transactions.read(sql ->
-                sql.selectFrom(PROVIDER_OBSERVATIONS).where(Orphans.IS_OPEN).fetch(PROVIDER_OBSERVATIONS.PAYLOAD));
-        assertThat(orphans).singleElement().asString().contains(repeat, CLUB);
+        assertThat(orphans()).containsExactly(CLUB + " " + repeat);
 
         // Operators find the refund's payment in the seller's dashboard, and have it read.
         var shown = new ValidPaymentRequest(SHOP, "order-1", payment(1, CLUB).providerRef(), null);
@@ -443,8 +449,14 @@ class SellersTest {
     }
 
     private void deliver(WebhookMessage.OfSeller webhook) {
-        var inbox = new EvidenceInbox(store.transactions);
-        inbox.store(webhooks(), ((WebhookMessage.Authentic) inbox.unwrap(webhooks(), webhook)).event());
+        new WebhookInbox(store.transactions).store(new WebhookInbox.Reading(webhooks(), webhook), List.of());
+    }
+
+    private List<String> orphans() {
+        return new Reviews(store.transactions)
+                .recentOrphans(10).stream()
+                        .map(orphan -> orphan.account() + " " + orphan.providerRefundId())
+                        .toList();
     }
 
     private static WebhookMessage.OfSeller thinEvent(String seller, String refund) {
@@ -471,10 +483,9 @@ class SellersTest {
         assertThat(store.rows.outflow("re_copy").getPaymentId()).isEqualTo("order-9");
     }
 
-    private boolean isKept(String seller, String payment) {
-        var event = new WebhookMessage.OfSeller(
-                seller, List.of(payment), new WebhookMessage.CaptureChanged(List.of(payment)));
-        return new EvidenceInbox(store.transactions).unwrap(webhooks(), event).equals(event.message());
+    private static WebhookMessage.OfSeller refundedTotal(String seller, String payment, long minor) {
+        var total = new PaymentHint(List.of(payment), new Money(minor, "EUR"));
+        return new WebhookMessage.OfSeller(seller, List.of(payment), new WebhookMessage.Hinted(total));
     }
 
     private Origin webhooks() {

@@ -8,6 +8,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.inbox.WebhookInbox.Reading;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.Reviews;
@@ -15,6 +16,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.WebhookMessage;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -92,6 +94,38 @@ class DisputesAndOrphansTest {
 
         assertThat(reviews.orphans(0, 10).items()).extracting(Orphan::id).containsExactly(open);
         assertThat(new BacklogCounts(store.transactions).alerts().orphans()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "other_account, own, true, ''",
+        "other_account, forged, false, other_account",
+        "own, own, true, ''",
+        "own, forged, false, unknown_payment"
+    })
+    void event_goes_to_another_provider_only_if_it_is_authentic_there(
+            String atFirst, String atSecond, boolean disputed, String listedAs) {
+        String id = UUID.randomUUID().toString();
+        Origin second = Reports.webhooks("second", "uk", false);
+        store.paymentIntake.register(
+                new Payment(StoreFixture.SHOP, id, new Payment.ProviderRef("second", "uk", id), new Money(100, "EUR")));
+        var event = new WebhookMessage.Disputed(new Dispute(id, List.of(id), Dispute.Status.OPEN, null, null));
+
+        new WebhookInbox(store.transactions)
+                .store(
+                        new Reading(LEDGER, atFirst.equals("own") ? event : event.ofOtherAccount("uk")),
+                        List.of(new Reading(
+                                second, atSecond.equals("own") ? event : new WebhookMessage.Forged("wrong key"))));
+
+        List<Orphan> listed = reviews.recentOrphans(10).stream()
+                .filter(orphan -> id.equals(orphan.providerRefundId()))
+                .toList();
+        // The other tests expect no orphans.
+        listed.forEach(orphan -> reviews.dismissOrphans(List.of(orphan.id()), "ann", "test"));
+        assertThat(String.join(",", listed.stream().map(Orphan::statusWord).toList()))
+                .isEqualTo(listedAs);
+        assertThat(store.payments.find(StoreFixture.SHOP, id).orElseThrow().disputed())
+                .isEqualTo(disputed);
     }
 
     private long orphan(String refund, String status) {

@@ -13,7 +13,24 @@ public sealed interface WebhookMessage {
 
     /** Whether losing this message costs at most a delay, so that it is better dropped than rejected if it cannot be verified. */
     default boolean isDispensable() {
-        return this instanceof Ignored || this instanceof CaptureChanged;
+        return this instanceof OfOtherAccount other
+                ? other.message().isDispensable()
+                : this instanceof Ignored || this instanceof CaptureChanged;
+    }
+
+    /**
+     * The result for an authentic event of a type that the reader does not handle. Providers keep adding types, so the event is kept for
+     * operators if its type mentions a refund, a dispute or a reversal. Otherwise it is ignored.
+     *
+     * @param unreadable the event as {@link ProviderEvent#unreadable}
+     */
+    static WebhookMessage ofUnhandledType(String type, WebhookMessage unreadable) {
+        return type.matches("(?i).*(refund|charged?.?back|dispute|arbitration|revers).*") ? unreadable : new Ignored();
+    }
+
+    /** Wraps the message in {@link OfOtherAccount}, unless it is ignored anyway. */
+    default WebhookMessage ofOtherAccount(String account) {
+        return this instanceof Ignored ? this : new OfOtherAccount(account, this);
     }
 
     /** Nothing is stored, and the provider gets an error, so that it repeats the webhook. */
@@ -76,11 +93,20 @@ public sealed interface WebhookMessage {
     }
 
     /**
-     * An authentic webhook from a seller's account. A platform gets those for all that its sellers do, so {@code message} is dropped
-     * unless the payment is registered with this seller.
+     * An authentic webhook from another account or mode than the reader's. It changes nothing at the reader's provider. If no other
+     * configured provider accepts it, and it is about money, it is listed for operators.
      *
-     * @param providerPaymentIds the ids under which the message's payment may be registered. Empty if the message names only a refund.
-     *     Unless that is a known refund of such a payment, its id and the seller are only listed for operators
+     * @param account the account's name for operators, such as {@code ShopUK/test}
+     * @param message neither rejected nor a batch
+     */
+    record OfOtherAccount(String account, WebhookMessage message) implements WebhookMessage {}
+
+    /**
+     * An authentic webhook from a seller's account. A platform gets those for all that its sellers do, so {@code message} is treated as
+     * {@link OfOtherAccount} unless the payment is registered with this seller.
+     *
+     * @param providerPaymentIds the ids under which the message's payment may be registered. Empty if the message names only a refund,
+     *     which must then be a known refund of such a payment
      */
     record OfSeller(String seller, List<String> providerPaymentIds, WebhookMessage message) implements WebhookMessage {
 

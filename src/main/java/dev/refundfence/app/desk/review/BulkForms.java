@@ -14,8 +14,10 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.Reviews.ProposalSummary;
@@ -370,12 +372,20 @@ public final class BulkForms {
                         "" + orphan.id(),
                         Objects.requireNonNullElse(orphan.providerRefundId(), message("many.report", orphan.id())),
                         "",
-                        Labels.provider(orphan.provider()) + " · " + message("outcome." + orphan.outcome()),
+                        Labels.provider(orphan.provider()) + " · " + describe(orphan),
                         orphan.amountMinor() != null && orphan.currency() != null && Money.isCurrency(orphan.currency())
                                 ? new Money(orphan.amountMinor(), orphan.currency())
                                 : null,
                         orphan.receivedAt()))
                 .toList();
+    }
+
+    private static String describe(Orphan orphan) {
+        return switch (Objects.requireNonNullElse(orphan.statusWord(), "")) {
+            case WebhookInbox.OTHER_ACCOUNT -> message("many.other_account", orphan.account());
+            case WebhookInbox.UNKNOWN_PAYMENT -> message("many.unknown_payment");
+            default -> message("outcome." + orphan.outcome());
+        };
     }
 
     private List<OpenReview> inboxEntries(String cause) {

@@ -69,10 +69,12 @@ record AdyenEvent(Json item) {
                 if (status != null && (isSuccess || status == Dispute.Status.OPEN)) {
                     yield disputeMessage(status);
                 }
-                if (status != null || code.matches(".*(CHARGEBACK|ARBITRATION|DISPUTE).*")) {
+                if (status != null) {
                     yield unreadable();
                 }
-                yield code.contains("REFUND") ? refundMessage(Status.UNKNOWN) : new Ignored();
+                yield code.contains("REFUND")
+                        ? refundMessage(Status.UNKNOWN)
+                        : WebhookMessage.ofUnhandledType(code, unreadable());
             }
         };
     }

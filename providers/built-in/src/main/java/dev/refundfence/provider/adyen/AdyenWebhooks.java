@@ -33,8 +33,7 @@ final class AdyenWebhooks implements WebhookReader {
             "eventCode",
             "success");
 
-    private final String merchantAccount;
-    private final boolean live;
+    private final String ourAccount;
     private final byte[] expectedAuthorization;
     private final List<byte[]> hmacKeys;
 
@@ -42,8 +41,7 @@ final class AdyenWebhooks implements WebhookReader {
         if (!settings.webhookSecrets().stream().allMatch(key -> key.matches("(?:\\p{XDigit}{2}){16,128}"))) {
             throw new IllegalArgumentException("must be HMAC keys from Adyen's Customer Area, in hexadecimal");
         }
-        merchantAccount = AdyenProvider.merchantAccount(settings);
-        live = AdyenProvider.isLive(settings);
+        ourAccount = settings.account();
         String login = settings.get("webhook-user") + ":" + settings.get("webhook-password");
         expectedAuthorization = bytes("Basic " + Base64.getEncoder().encodeToString(bytes(login)));
         hmacKeys =
@@ -73,7 +71,7 @@ final class AdyenWebhooks implements WebhookReader {
         if (wrappers == null) {
             // Adyen's other kinds of webhook, such as those about terminals or balance accounts, have these two fields.
             return webhook.has("type") && webhook.has("data")
-                    ? new Ignored()
+                    ? WebhookMessage.ofUnhandledType(webhook.string("type"), new AdyenEvent(webhook).unreadable())
                     : new WrongFormat(
                             "it has no notificationItems: in Adyen's Customer Area, choose a Standard webhook");
         }
@@ -88,7 +86,7 @@ final class AdyenWebhooks implements WebhookReader {
      * Adyen holds all later events back while one is rejected.
      */
     private WebhookMessage parseAndVerifyItem(Json item, String mode) {
-        WebhookMessage message = parseIfForOurAccountAndMode(item, mode);
+        WebhookMessage message = parseItem(item, mode);
         if (hasValidSignature(item)) {
             return message;
         }
@@ -98,16 +96,15 @@ final class AdyenWebhooks implements WebhookReader {
         return message.isDispensable() ? new Ignored(why) : new Forged(why);
     }
 
-    private WebhookMessage parseIfForOurAccountAndMode(Json item, String mode) {
+    private WebhookMessage parseItem(Json item, String mode) {
         String account = item.string("merchantAccountCode");
         var event = new AdyenEvent(item);
         WebhookMessage message = event.message();
-        if (message instanceof Ignored
-                || mode.equals(Boolean.toString(!live))
-                || !(account.isEmpty() || account.equals(merchantAccount))) {
-            return new Ignored();
+        if (account.isEmpty() || !mode.matches("true|false")) {
+            return message instanceof Ignored ? message : event.unreadable();
         }
-        return mode.equals(Boolean.toString(live)) && !account.isEmpty() ? message : event.unreadable();
+        String named = account + (mode.equals("true") ? "/live" : "/test");
+        return named.equals(ourAccount) ? message : message.ofOtherAccount(named);
     }
 
     /** Adyen's older webhook configurations require this text in the response. */

@@ -24,7 +24,7 @@ final class MollieWebhooks implements WebhookReader {
     private final String mode;
     private final List<byte[]> secrets;
 
-    /** {@code mode} is {@code live} or {@code test}. Events of the other mode are ignored. */
+    /** {@code mode} is {@code live} or {@code test}. */
     MollieWebhooks(String mode, List<String> secrets) {
         if (secrets.stream().anyMatch(secret -> secret.length() < MIN_SECRET_LENGTH)) {
             throw new IllegalArgumentException(
@@ -69,13 +69,17 @@ final class MollieWebhooks implements WebhookReader {
 
     private WebhookMessage parseEvent(String text) {
         Json event = Json.parse(text);
+        WebhookMessage message = parseEvent(event, text);
+        String itsMode = event.string("_embedded", "entity", "mode");
+        return itsMode.isEmpty() || itsMode.equals(mode) ? message : message.ofOtherAccount(itsMode + " mode");
+    }
+
+    private static WebhookMessage parseEvent(Json event, String text) {
         String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
         Json entity = event.object("_embedded", "entity");
         String type = event.string("type");
         String named = event.string("entityId");
-        if (entity.has("mode") && !entity.string("mode").equals(mode)) {
-            return new Ignored();
-        }
+        var unreadable = new Authentic(ProviderEvent.unreadable(id, text));
         if (type.startsWith("refund.") || MollieRefund.ID_PATTERN.matcher(named).matches()) {
             MollieRefund refund = MollieRefund.parse(entity);
             if (refund != null) {
@@ -93,8 +97,8 @@ final class MollieWebhooks implements WebhookReader {
                 && MollieRefund.PAYMENT_ID.matcher(named).matches()) {
             return new WebhookMessage.CaptureChanged(List.of(named));
         } else if (!type.isEmpty()) {
-            return new Ignored();
+            return WebhookMessage.ofUnhandledType(type, unreadable);
         }
-        return new Authentic(ProviderEvent.unreadable(id, text));
+        return unreadable;
     }
 }

@@ -150,7 +150,7 @@ final class PayPalWebhooks implements WebhookReader {
                 && PayPalRefund.ID_PATTERN.matcher(resource.string("id")).matches()) {
             return new WebhookMessage.CaptureChanged(List.of(resource.string("id")));
         } else if (!type.isEmpty()) {
-            return new Ignored();
+            return WebhookMessage.ofUnhandledType(type, new Authentic(ProviderEvent.unreadable(id, text)));
         }
         if (captures.isEmpty()
                 || captures.size() > MAX_CAPTURES_PER_EVENT

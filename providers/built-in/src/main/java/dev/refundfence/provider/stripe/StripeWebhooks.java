@@ -37,8 +37,8 @@ final class StripeWebhooks implements WebhookReader {
     private final Clock clock;
 
     /**
-     * Accepts any of these secrets: one per endpoint, two during a rotation. Ignores the events of another mode than
-     * {@code account}, such as {@code acct_1/live}. Throws {@link IllegalArgumentException} for a malformed secret, without quoting it.
+     * Accepts any of these secrets: one per endpoint, two during a rotation. {@code account} includes the mode, as in
+     * {@code acct_1/live}. Throws {@link IllegalArgumentException} for a malformed secret, without quoting it.
      */
     StripeWebhooks(String account, List<String> secrets) {
         this(account, secrets, Clock.systemUTC());
@@ -100,27 +100,20 @@ final class StripeWebhooks implements WebhookReader {
 
         static WebhookMessage read(String account, String text) {
             StripeBody event = StripeBody.parse(text);
+            WebhookMessage message = parse(event, text);
+            String seller = accountOf(event);
             // A live Connect endpoint also gets test events, whose objects our API key cannot read.
             Boolean live = event.booleanField("livemode");
             if (live != null && !account.endsWith(live ? "/live" : "/test")) {
-                return new WebhookMessage.Ignored();
+                String owner = seller.isEmpty() ? account.replaceFirst("/.*", "") : seller;
+                return message.ofOtherAccount(owner + (live ? "/live" : "/test"));
             }
-            WebhookMessage message = parse(event, text);
-            String seller = accountOf(event);
-            if (seller.isEmpty() || account.startsWith(seller + "/")) {
+            if (seller.isEmpty() || account.startsWith(seller + "/") || message instanceof WebhookMessage.Ignored) {
                 return message;
             }
             List<String> paymentIds = message instanceof WebhookMessage.CaptureChanged changed
                     ? changed.providerPaymentIds()
                     : event.eventObject().paymentIds();
-            if (message instanceof WebhookMessage.Ignored) {
-                return message;
-            }
-            // A thin event about a dispute or a charge may be our only news of that money. Unreadable, it changes no
-            // payment and is shown to operators.
-            if (paymentIds.isEmpty() && message instanceof Authentic(ProviderEvent about) && about.isUnreadable()) {
-                return message;
-            }
             return new WebhookMessage.OfSeller(seller, paymentIds, message);
         }
 
@@ -141,8 +134,14 @@ final class StripeWebhooks implements WebhookReader {
             if (hint != null && !hint.providerPaymentIds().isEmpty()) {
                 return new WebhookMessage.Hinted(hint);
             }
+            // These move money between a platform and its seller, and accompany refunds that have their own events.
+            if (type.startsWith("application_fee.") || type.startsWith("transfer.")) {
+                return new WebhookMessage.Ignored();
+            }
             if (!aboutRefund) {
-                return CAPTURE_EVENTS.matcher(type).matches() ? captureMessage(event) : new WebhookMessage.Ignored();
+                return CAPTURE_EVENTS.matcher(type).matches()
+                        ? captureMessage(event)
+                        : WebhookMessage.ofUnhandledType(type, unreadable);
             }
             // A thin event has only its object's id. For charge.refunded that is a charge's id, by which most payments
             // cannot be found, as they are stored under their payment intent. So that event is stored as unreadable.

@@ -156,6 +156,7 @@ class AdyenTest {
         "REVERSAL, true, refund UNKNOWN",
         "REFUND_NOT_CLEARED, true, ignored",
         "THIRD_CHARGEBACK, true, kept",
+        "PAIDOUT_REVERSED, true, kept",
         "REQUEST_FOR_INFORMATION, true, ignored",
         "DISPUTE_OF_A_NEW_KIND, true, kept",
         "CAPTURE_FAILED, true, uncollected",
@@ -222,15 +223,16 @@ class AdyenTest {
     }
 
     @Test
-    void events_of_another_merchant_account_or_mode_are_ignored() {
+    void an_event_of_another_merchant_account_or_mode_names_that_account() {
         String other = adyen.signedEventJson("R1", PAYMENT, "OtherShop", "", "1000", "EUR", "REFUND", "true");
+        String live = item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":\"true\"");
 
-        assertThat(hear(other)).containsExactly(new Ignored());
-        assertThat(event(item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":null"))
-                        .refund())
-                .isNull();
-        assertThat(hear(item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":\"true\"")))
-                .containsExactly(new Ignored());
+        assertThat(List.of(other, live))
+                .map(body -> ((WebhookMessage.OfOtherAccount) hear(body).getFirst()).account())
+                .containsExactly("OtherShop/test", "ShopECOM/live");
+        assertThat(event(live.replace("\"live\":\"true\"", "\"live\":null")).isUnreadable())
+                .isTrue();
+        assertThat(hear(other.replace("OtherShop", "ThirdShop"))).hasOnlyElementsOfType(Forged.class);
     }
 
     @Test
@@ -260,6 +262,9 @@ class AdyenTest {
     @Test
     void another_kind_of_webhook_is_ignored_but_an_item_without_fields_is_not() {
         assertThat(hear("{\"type\":\"merchant.updated\",\"data\":{}}")).containsExactly(new Ignored());
+        assertThat(event("{\"type\":\"balancePlatform.dispute.created\",\"data\":{}}")
+                        .isUnreadable())
+                .isTrue();
         assertThat(hear("{\"live\":\"false\",\"notificationItems\":[{\"eventCode\":\"REFUND\"}]}"))
                 .hasOnlyElementsOfType(Forged.class);
     }

@@ -205,11 +205,11 @@ class MollieTest {
     }
 
     @Test
-    void an_event_of_the_other_mode_or_about_something_else_is_ignored_and_a_thin_one_names_its_refund() {
+    void events_of_the_other_mode_unrelated_events_and_thin_events_are_told_apart() {
         mollie.refundInDashboard("tr_1", 500);
 
         assertThat(hear(mollie.events().getLast().replace("\"test\"", "\"live\"")))
-                .isInstanceOf(Ignored.class);
+                .isInstanceOf(WebhookMessage.OfOtherAccount.class);
         assertThat(hear("{\"id\":\"e\",\"type\":\"payment-link.paid\",\"entityId\":\"pl_1\"}"))
                 .isInstanceOf(Ignored.class);
         assertThat(hear("{\"id\":\"e\",\"type\":\"refund.failed\",\"entityId\":\"re_0\"}"))

@@ -159,7 +159,8 @@ class DirectChargeTest {
         for (String type : List.of("charge.dispute.created", "charge.refunded")) {
             String event = thin.formatted(SELLER).replace("refund.updated", type);
             assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", event))
-                    .isInstanceOfSatisfying(WebhookMessage.Authentic.class, kept -> {
+                    .isInstanceOfSatisfying(WebhookMessage.OfSeller.class, ofSeller -> {
+                        var kept = (WebhookMessage.Authentic) ofSeller.message();
                         assertThat(kept.event().isUnreadable()).isTrue();
                         assertThat(kept.event().reply().payload()).isEqualTo(event);
                     });

@@ -134,10 +134,10 @@ class StripeWebhooksTest {
             "livemode":false                         | Authentic | Disputed
             "livemode":false,"account":"acct_1"      | Authentic | Disputed
             "livemode":false,"account":"acct_seller" | OfSeller  | OfSeller
-            "livemode":true,"account":"acct_seller"  | Ignored   | Ignored
-            "livemode":true                          | Ignored   | Ignored
+            "livemode":true,"account":"acct_seller"  | OfOtherAccount | OfOtherAccount
+            "livemode":true                          | OfOtherAccount | OfOtherAccount
             """)
-    void an_event_names_its_seller_and_is_ignored_in_another_mode(String fields, String ofRefund, String ofDispute) {
+    void an_event_names_its_seller_or_its_other_mode(String fields, String ofRefund, String ofDispute) {
         assertThat(List.of(
                         body("refund.created", refund("succeeded")),
                         body("charge.dispute.created", "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\"}")))
@@ -260,6 +260,7 @@ class StripeWebhooksTest {
             strings = {
                 "charge.succeeded",
                 "application_fee.refund.updated",
+                "transfer.reversed",
                 "v1.payout.paid",
                 "v2.core.event_destination.ping"
             })
