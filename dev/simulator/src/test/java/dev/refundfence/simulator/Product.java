@@ -2,7 +2,6 @@ package dev.refundfence.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
@@ -33,6 +32,7 @@ import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
