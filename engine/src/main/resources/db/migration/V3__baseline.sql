@@ -244,6 +244,10 @@ CREATE TABLE payments (
     outside_minor       BIGINT       NOT NULL DEFAULT 0,
     -- By how much these three exceed captured_minor. Money that has already left is recorded even if it is too much.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
+    -- The most that the provider refunds in total, such as 55.00 if a voucher paid 25.00 of 80.00; null if it has shown no such limit.
+    provider_limit_minor BIGINT      NULL,
+    -- The part of captured_minor above that limit, less what operators have paid in another way (PaymentBooks).
+    unrefundable_minor  BIGINT       NOT NULL DEFAULT 0,
     -- The payment is disputed while either is true: the caller's own mark, and whether the provider reports a dispute as open.
     marked_disputed     BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
@@ -266,6 +270,8 @@ CREATE TABLE payments (
 CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
 -- A search by the provider's id may not name the account.
 CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
+-- The desk's search by amount reads the newest payments of each currency and caller.
+CREATE INDEX ix_payments_amount ON payments (captured_minor, currency, caller, created_at);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
 -- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search and error messages read it. Append-only.

@@ -74,7 +74,7 @@ enum IntakeProblem implements ProblemCode {
      */
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
     /**
-     * Too little is left of the payment for now: another refund awaits its approval, or a webhook, a file or one operator says that money
+     * Too little is left of the payment for now: another refund awaits an approval or a review, or a webhook, a file or one operator says that money
      * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund.
      * Retry later, with the same key.
      */
