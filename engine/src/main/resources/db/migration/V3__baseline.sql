@@ -192,6 +192,8 @@ CREATE TABLE refund_transitions (
     reason        VARCHAR(500) NULL,
     -- Null unless to_state is manual_review.
     review_reason VARCHAR(32)  NULL,
+    -- What was left of the payment. Null unless this row rejects a request as exceeds_refundable.
+    refundable_minor BIGINT    NULL,
     at            DATETIME(6)  NOT NULL,
     CONSTRAINT pk_refund_transitions PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -242,6 +244,10 @@ CREATE TABLE payments (
     outside_minor       BIGINT       NOT NULL DEFAULT 0,
     -- By how much these three exceed captured_minor. Money that has already left is recorded even if it is too much.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
+    -- The most that the provider refunds in total, such as 55.00 if a voucher paid 25.00 of 80.00; null if it has shown no such limit.
+    provider_limit_minor BIGINT      NULL,
+    -- The part of captured_minor above that limit, less what operators have paid in another way (PaymentBooks).
+    unrefundable_minor  BIGINT       NOT NULL DEFAULT 0,
     -- The payment is disputed while either is true: the caller's own mark, and whether the provider reports a dispute as open.
     marked_disputed     BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
@@ -264,9 +270,11 @@ CREATE TABLE payments (
 CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
 -- A search by the provider's id may not name the account.
 CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
+-- The desk's search by amount reads the newest payments of each currency and caller.
+CREATE INDEX ix_payments_amount ON payments (captured_minor, currency, caller, created_at);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
--- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search reads it. Append-only.
+-- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search and error messages read it. Append-only.
 CREATE TABLE payment_aliases (
     alias               VARCHAR(255) NOT NULL,
     provider            VARCHAR(32)  NOT NULL,

@@ -73,7 +73,7 @@ class PaymentsController {
      *     for a payment on your own account.
      * @param capturedMinor All that was captured so far. If our documentation of the provider allows it, omit this and the currency, and we
      *     ask the provider.
-     * @param currency The ISO 4217 code, in upper case.
+     * @param currency The ISO 4217 code, in upper or lower case.
      * @param earlierRefunds All its refunds that were not made through this service, at most 500 (see docs/how-to/change-over.md).
      */
     @Schema(example = """
@@ -224,7 +224,8 @@ class PaymentsController {
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
     PaymentResponse show(Principal sender, @PathVariable String paymentId) {
         Caller caller = new Caller(sender.getName());
-        StoredPayment stored = payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(paymentId));
+        StoredPayment stored =
+                payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(caller, paymentId));
         String storedId = stored.payment().paymentId();
         List<RefundResponse> newest =
                 refunds.page(RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN).items().stream()
@@ -251,6 +252,16 @@ class PaymentsController {
         return paymentId;
     }
 
+    private ProblemException notFound(Caller caller, String paymentId) {
+        String ownId = payments.findOwnId(caller, paymentId);
+        return ownId == null
+                ? notFound(paymentId)
+                : new ProblemException(
+                        RequestProblem.NOT_FOUND,
+                        paymentId + " is the provider's id of your payment " + ownId + "; put " + ownId
+                                + " in the path");
+    }
+
     private static ProblemException notFound(String paymentId) {
         return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no payment " + paymentId);
     }
@@ -272,6 +283,8 @@ class PaymentsController {
      * @param outsideMinor What the customer got back in other ways than this service's refunds, such as chargebacks (see
      *     docs/explanation/outflows.md).
      * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
+     * @param providerLimitMinor The most that the provider can refund in total, if it has shown less than was captured, as for a payment
+     *     that was partly paid with a voucher.
      * @param refundableMinor What can still be refunded.
      * @param disputed Whether you have marked it as disputed, or its provider reports an open dispute.
      * @param refunds Its newest 100 refunds. Only the reply to GET has them.
@@ -290,6 +303,7 @@ class PaymentsController {
             long refundedMinor,
             long outsideMinor,
             long excessMinor,
+            @Nullable Long providerLimitMinor,
             long refundableMinor,
             boolean disputed,
             @Nullable List<RefundResponse> refunds,
@@ -318,6 +332,7 @@ class PaymentsController {
                     stored.refundedMinor(),
                     stored.outsideMinor(),
                     stored.excessMinor(),
+                    stored.providerLimitMinor(),
                     stored.refundableMinor(),
                     stored.disputed(),
                     refunds,

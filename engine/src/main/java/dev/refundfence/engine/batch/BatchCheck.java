@@ -27,6 +27,7 @@ import dev.refundfence.engine.intake.PaymentPreviews.Shown;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.intake.RejectionMessages;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -362,6 +363,7 @@ final class BatchCheck {
                 PaymentPreviews.Refunded refunded =
                         providers.payments().refunded(PaymentTables.toPayment(payment.row), known, asksForAll);
                 payment.row.setOutsideMinor(Math.min(refunded.minor(), payment.row.getCapturedMinor()));
+                payment.row.setUnrefundableMinor(refunded.unrefundableMinor());
                 payment.showsRefundThatMayFail = refunded.mayComeBack();
             }
             return payment;
@@ -446,7 +448,10 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
             verdict.setAmountMinor(line.amountMinor());
-            CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+            CheckedLine.markRefused(
+                    verdict,
+                    LineResult.KEY_CONFLICT,
+                    RejectionMessages.conflict(stored, request).message());
         }
     }
 

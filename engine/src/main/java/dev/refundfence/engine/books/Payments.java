@@ -13,8 +13,12 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jooq.DSLContext;
+import org.jooq.Record1;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads registered payments, without a lock, and notes their aliases. Thread-safe. */
@@ -34,6 +38,8 @@ public final class Payments implements KnownPayments {
      * @param refundedMinor refunded and not returned
      * @param outsideMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
      * @param excessMinor by how much the sum of these three exceeds the captured amount
+     * @param providerLimitMinor the most that the provider refunds in total; null unless it has shown less than it captured
+     * @param unrefundableMinor see {@link PaymentBooks#unrefundableMinor}
      * @param disputed as {@link Disputes#isDisputed}; if true, the payment's refunds are held
      * @param secondId the caller's own id, if it was registered after the payment was stored under another; otherwise null
      */
@@ -43,6 +49,8 @@ public final class Payments implements KnownPayments {
             long refundedMinor,
             long outsideMinor,
             long excessMinor,
+            @Nullable Long providerLimitMinor,
+            long unrefundableMinor,
             boolean disputed,
             @Nullable String secondId,
             FileClaims fileClaims) {
@@ -61,7 +69,14 @@ public final class Payments implements KnownPayments {
         public long refundableMinor() {
             return payment.isMovedAway()
                     ? 0
-                    : payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
+                    : Math.max(
+                            0,
+                            payment.captured().minor()
+                                    + excessMinor
+                                    - reservedMinor
+                                    - refundedMinor
+                                    - outsideMinor
+                                    - unrefundableMinor);
         }
 
         public static StoredPayment of(PaymentsRecord row) {
@@ -71,6 +86,8 @@ public final class Payments implements KnownPayments {
                     row.getRefundedMinor(),
                     row.getOutsideMinor(),
                     row.getExcessMinor(),
+                    row.getProviderLimitMinor(),
+                    row.getUnrefundableMinor(),
                     Disputes.isDisputed(row),
                     row.getSecondId(),
                     new FileClaims(row.getIdFromFile(), row.getAmountFromFile()));
@@ -88,6 +105,30 @@ public final class Payments implements KnownPayments {
     public Optional<StoredPayment> find(Caller caller, String paymentId) {
         PaymentsRecord row = transactions.read(sql -> PaymentTables.findByEitherId(sql, caller.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
+    }
+
+    /** See {@link #findOwnId(DSLContext, Caller, String)}. */
+    public @Nullable String findOwnId(Caller caller, String providersId) {
+        return transactions
+                .read(sql -> Optional.ofNullable(findOwnId(sql, caller, providersId)))
+                .orElse(null);
+    }
+
+    /**
+     * The caller's id of its payment that has this id at the provider, such as order-7 for pi_1 or its charge ch_1. Null unless the caller
+     * has exactly one. Only for error messages.
+     */
+    public static @Nullable String findOwnId(DSLContext sql, Caller caller, String providersId) {
+        List<String> ids = new ArrayList<>(sql.select(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID)
+                .from(PAYMENT_ALIASES)
+                .where(PAYMENT_ALIASES.ALIAS.eq(providersId))
+                .fetch(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID));
+        ids.add(providersId);
+        List<String> found = sql.select(DSL.coalesce(PAYMENTS.SECOND_ID, PAYMENTS.PAYMENT_ID))
+                .from(PAYMENTS.forceIndex("ix_payments_find_by_provider_id"))
+                .where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids), PAYMENTS.CALLER.eq(caller.value()))
+                .fetch(Record1::value1);
+        return found.size() == 1 ? found.getFirst() : null;
     }
 
     /** Lets the search find the payment, once it is registered, by another id that its provider has resolved to it. Idempotent. */

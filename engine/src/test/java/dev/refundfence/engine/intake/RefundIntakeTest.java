@@ -9,6 +9,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.Capabilities;
@@ -24,6 +25,7 @@ import dev.refundfence.refund.ValidRefundRequest.Extras;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,8 +100,26 @@ class RefundIntakeTest {
         ValidRefundRequest first = StoreFixture.request("k-conflict", payment, eur(1_500));
         long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
         ValidRefundRequest other = StoreFixture.request("k-conflict", payment, eur(1_600));
-        assertThat(store.acceptances.accept(other)).isEqualTo(new Conflict(first.hash(), other.hash()));
+        assertThat(store.acceptances.accept(other))
+                .isInstanceOfSatisfying(
+                        Conflict.class,
+                        conflict -> assertThat(conflict.message())
+                                .contains("15.00 EUR for payment " + payment, "ready", "is for 16.00 EUR"));
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
+    }
+
+    @Test
+    void event_of_a_too_large_request_has_what_was_left() {
+        ValidRefundRequest request = StoreFixture.request("k-cent", store.payment(6_200, "EUR"), eur(6_201));
+
+        store.acceptances.accept(request);
+
+        String payload = store.transactions.read(sql -> sql.fetchSingle(
+                        OUTBOX_EVENTS,
+                        OUTBOX_EVENTS.JOB_ID.eq(Objects.requireNonNull(Jobs.find(sql, request.key()))
+                                .getId()))
+                .getPayload());
+        assertThat(payload).containsPattern("\"refundable_minor\": ?6200");
     }
 
     @Test
