@@ -219,10 +219,14 @@ class ProposalsTest {
         return store.proposal(refund, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(providerRefundId, minor));
     }
 
-    @Test
-    void already_paid_is_not_decided_in_bulk_beside_another_open_refund() {
-        desk.inReview(desk.paymentOf(job));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void already_paid_is_not_decided_in_bulk_beside_another_refund(boolean isOtherClosed) {
+        long other = desk.inReview(desk.paymentOf(job));
         desk.outside(desk.paymentOf(job), 1_500, true);
+        if (isOtherClosed) {
+            desk.apply(desk.proposal(other, Resolution.ALREADY_PAID));
+        }
 
         assertThat(obstacle(store.resolutions.propose(desk.proposal(job, Resolution.ALREADY_PAID), DecisionMode.BULK)))
                 .isEqualTo(Obstacle.NOT_IN_BULK);
