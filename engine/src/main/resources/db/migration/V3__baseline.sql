@@ -379,6 +379,24 @@ CREATE TABLE operation_keys (
     CONSTRAINT pk_operation_keys PRIMARY KEY (caller, operation_key)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
+-- The latest rejection of each key under which a caller's request stored no refund (RejectedRequests). A row counts only
+-- while operation_keys lacks its key, and the sweep deletes it afterwards. It has none of the request's free text.
+-- payment_id and the amount are null if the request had no valid ones.
+CREATE TABLE rejected_requests (
+    caller            VARCHAR(64)  NOT NULL,
+    operation_key     VARCHAR(128) NOT NULL,
+    payment_id        VARCHAR(128) NULL,
+    amount_minor      BIGINT       NULL,
+    currency          CHAR(3)      NULL,
+    code              VARCHAR(32)  NOT NULL,
+    message           VARCHAR(500) NOT NULL,
+    first_rejected_at DATETIME(6)  NOT NULL,
+    last_rejected_at  DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_rejected_requests PRIMARY KEY (caller, operation_key)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_rejected_requests_code ON rejected_requests (caller, code, payment_id);
+
 -- What providers reported of disputes: the newest report of each status, in whatever order they came.
 -- The amount is null if the report had none; reported_at is by the provider's clock for an event, and by ours for a read.
 CREATE TABLE dispute_reports (

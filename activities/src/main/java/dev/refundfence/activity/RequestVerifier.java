@@ -24,7 +24,7 @@ public final class RequestVerifier {
         this.trustsNamespace = trustsNamespace;
     }
 
-    /** Returns null if the request is authentic. Its fields must be valid, and it must have passed {@link #decrypt}. */
+    /** Returns null if the request is authentic. Its caller and key must be valid, and it must have passed {@link #decrypt}. */
     @Nullable
     Refused verify(RefundRequest request) {
         if (request.signature() == null && request.encryptedText() == null) {

@@ -8,6 +8,7 @@ import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -43,7 +44,8 @@ class WorkflowRequestsTest {
                 new RefundRequests(
                         StoreFixture.intake(transactions, StoreFixture::contract),
                         new Payments(transactions),
-                        new Registrations(transactions, new Providers(Map.of()))));
+                        new Registrations(transactions, new Providers(Map.of()))),
+                new RejectedRequests(transactions));
     }
 
     @Test
@@ -102,6 +104,22 @@ class WorkflowRequestsTest {
                 requiringSignatures.accept(RefundRequest.of("shop", key, payment, 9, "EUR")),
                 RefusalCode.SIGNATURE_MISSING,
                 "signature");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"USD", "eur"})
+    void only_an_authenticated_rejection_is_recorded(String currency) {
+        var rejected = new RejectedRequests(STORE.transactions);
+        RefundRequest wrong = RefundRequest.of("shop", key, payment, 1500, currency);
+
+        requiringSignatures.accept(wrong);
+        trustingNamespace.accept(WRONG_SECRET.sign(wrong));
+        trustingNamespace.accept(RefundRequest.of("other-shop", key, payment, 1500, currency));
+        assertThat(rejected.search(key)).isEmpty();
+
+        requiringSignatures.accept(NEW_SECRET.sign(wrong));
+        trustingNamespace.accept(RefundRequest.of("shop", key + "-2", payment, 1500, currency));
+        assertThat(rejected.ofPayment("shop", List.of(payment))).hasSize(2);
     }
 
     // An exception in the next two tests would be retried forever, and the run would block its key.

@@ -4,6 +4,7 @@ import dev.refundfence.engine.batch.WaitingFiles;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -25,6 +26,7 @@ final class Sweep {
     private final OrphanMatcher orphanMatcher;
     private final PersonalContent personalContent;
     private final WaitingFiles waitingFiles;
+    private final RejectedRequests rejectedRequests;
 
     Sweep(Transactions transactions, PersonalContent personalContent) {
 
@@ -32,6 +34,7 @@ final class Sweep {
         this.orphanMatcher = new OrphanMatcher(transactions);
         this.personalContent = personalContent;
         this.waitingFiles = new WaitingFiles(transactions);
+        this.rejectedRequests = new RejectedRequests(transactions);
     }
 
     /**
@@ -52,6 +55,7 @@ final class Sweep {
             }
             personalContent.eraseNextExpired();
             waitingFiles.deleteExpired();
+            rejectedRequests.deleteResolved();
 
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());

@@ -35,6 +35,11 @@ enum IntakeProblem implements ProblemCode {
      */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
     /**
+     * The request cannot be stored, and its key was cancelled by you or dismissed by an operator. Nothing is ever paid under this key. Treat
+     * the refund as cancelled, and stop retrying.
+     */
+    OPERATION_KEY_CANCELLED(422, "Operation key cancelled"),
+    /**
      * This caller has registered no such payment, or the provider shows no captured payment of this id. Register it or check its id, and
      * retry with the same key.
      */

@@ -10,6 +10,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundFilter;
@@ -19,12 +20,15 @@ import dev.refundfence.engine.types.Requester;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.ProblemWriter;
 import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.SignedRequestFilter;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -35,8 +39,10 @@ import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Pattern;
+import java.io.IOException;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +58,7 @@ import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.BindParam;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -60,6 +67,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The refund API. Requests are idempotent, and a caller sees only its own refunds. A request is only stored, and a background loop
@@ -73,9 +82,11 @@ class RefundsController {
     private static final String WAIT_WANTED =
             "With wait=N, the response waits up to N seconds for the provider's first answer."
                     + " Without an answer, it shows the refund as it was accepted. Any other preference is ignored.";
+    private static final String BODY_WAS_PARSED = "refundfence.refundBodyWasParsed";
     private static final String WAIT_APPLIED = "wait=N, if the request was allowed to wait for up to N seconds";
 
     private final RefundRequests requests;
+    private final RejectedRequests rejected;
     private final Withdrawals withdrawals;
     private final RefundQueries refunds;
     private final RefundSearch search;
@@ -84,12 +95,14 @@ class RefundsController {
 
     RefundsController(
             RefundRequests requests,
+            RejectedRequests rejected,
             Withdrawals withdrawals,
             RefundQueries refunds,
             RefundSearch search,
             QueuePositions queuePositions,
             WaitingRequests waiting) {
         this.requests = requests;
+        this.rejected = rejected;
         this.withdrawals = withdrawals;
         this.refunds = refunds;
         this.search = search;
@@ -174,6 +187,7 @@ class RefundsController {
         if (body.amountMinor() == null && !Boolean.TRUE.equals(body.all())) {
             throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");
         }
+        http.setAttribute(BODY_WAS_PARSED, true);
         var request = new RefundRequest(
                 caller.getName(),
                 key,
@@ -221,15 +235,53 @@ class RefundsController {
         }
         ValidRefundRequest request = switch (parsed) {
             case RefundRequestValidator.Parsed fine -> fine.request();
-            case RefundRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
+            case RefundRequestValidator.Refused wrong ->
+                throw recordRejection(refundRequest, new AcceptAnswer.Refused(wrong.code(), wrong.message()));
         };
         return switch (withNonce == null ? requests.accept(request, Requester.SHOP) : withNonce) {
             case AcceptAnswer.Accepted accepted -> RefundResponse.ofNewlyAccepted(request, accepted);
             case AcceptAnswer.AlreadyAccepted before -> loadResponse(request.key(), true);
-            case AcceptAnswer.Refused refused -> throw IntakeProblem.of(refused.code(), refused.message());
+            case AcceptAnswer.Refused refused -> throw recordRejection(refundRequest, refused);
             case AcceptAnswer.Conflict conflict ->
                 throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
         };
+    }
+
+    private ProblemException recordRejection(RefundRequest request, AcceptAnswer.Refused refused) {
+        RefundKey key = RefundRequestValidator.keyIfValid(request);
+        AcceptAnswer.Refused answer = key == null
+                ? refused
+                : rejected.record(key, request.paymentId(), request.amountMinor(), request.currency(), refused);
+        return IntakeProblem.of(answer.code(), answer.message());
+    }
+
+    /** Writes the error response. First records a refund request whose body could not be parsed, for example for an amount of 30.5. */
+    @ExceptionHandler
+    void recordMalformedBody(ProblemException problem, HttpServletRequest http, HttpServletResponse response)
+            throws IOException {
+        // Only a refund request has a body here, and its caller and key are checked before that is parsed.
+        if (problem.code().equals(RequestProblem.BODY_INVALID.word()) && http.getAttribute(BODY_WAS_PARSED) == null) {
+            // The parser's message is not stored, because it may quote personal data.
+            var malformed = new AcceptAnswer.Refused(
+                    RefusalCode.BODY_INVALID,
+                    "body: it is not valid JSON, or a field is missing, unknown or of the wrong type; the response names it");
+            RefundKey key = parseKey(http.getUserPrincipal().getName(), http.getHeader(IDEMPOTENCY_KEY));
+            AcceptAnswer.Refused answer = rejected.record(key, paymentIdIfReadable(http), null, null, malformed);
+            if (answer.code() == RefusalCode.OPERATION_KEY_CANCELLED) {
+                ProblemWriter.write(response, IntakeProblem.of(answer.code(), answer.message()));
+                return;
+            }
+        }
+        ProblemWriter.write(response, problem);
+    }
+
+    private static @Nullable String paymentIdIfReadable(HttpServletRequest http) {
+        try {
+            byte[] body = (byte[]) http.getAttribute(SignedRequestFilter.BODY_ATTRIBUTE);
+            return JsonMapper.shared().readTree(body).path("payment_id").asString("");
+        } catch (JacksonException notJson) {
+            return null;
+        }
     }
 
     /** Shows a refund, with its queue position if it waits to be sent. */

@@ -37,6 +37,7 @@ import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
@@ -87,6 +88,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     Payments.class,
     Registrations.class,
     RefundRequests.class,
+    RejectedRequests.class,
     Withdrawals.class,
     Batches.class,
     BatchUploads.class,

@@ -350,6 +350,20 @@ abstract class RefundClientSuite {
     }
 
     @Test
+    void rejected_request_learns_of_its_cancel() {
+        var request = new NewRefund(id, "unknown-" + id, euros(30));
+        assertThat(refunds.request(request)).isInstanceOf(Acceptance.Deferred.class);
+
+        refunds.cancel(id);
+
+        assertThat(refunds.request(request))
+                .isInstanceOfSatisfying(
+                        Acceptance.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo("operation_key_cancelled"));
+        assertThat(refunds.status(id)).isEmpty();
+    }
+
+    @Test
     void a_wrong_secret_is_an_exception_in_every_method() {
         RefundClient wrong = clientWithAWrongSecret();
 

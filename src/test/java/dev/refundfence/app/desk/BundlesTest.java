@@ -30,6 +30,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -111,6 +112,15 @@ class BundlesTest {
         assertHasMessages(RecoveryCause.values(), "recovery_cause.");
         assertHasMessages(BatchPauseReason.values(), "batch_step.");
         assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
+        assertHasMessages(
+                allBut(
+                        RefusalCode.IDEMPOTENCY_KEY_INVALID,
+                        RefusalCode.SIGNATURE_MISSING,
+                        RefusalCode.SIGNATURE_INVALID,
+                        RefusalCode.BALANCE_CHANGED,
+                        RefusalCode.EXCEEDS_REFUNDABLE,
+                        RefusalCode.OPERATION_KEY_CANCELLED),
+                "rejection.");
         assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineWarning.values(), "warning.", "warning_advice.");
         assertHasMessages(LineResult.Outcome.values(), "line_outcome.");

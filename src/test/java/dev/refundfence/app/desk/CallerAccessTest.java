@@ -10,7 +10,10 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -67,6 +70,9 @@ class CallerAccessTest {
             POST /desk/many/approve selected=$proposal/$effect
             POST /desk/many/results refund=shop/$review
             POST /desk/many/clear/returned selected=$returned&reason=r
+            GET /desk/rejected?key=$rejected
+            GET /desk/find?q=$rejected
+            POST /desk/rejected/dismiss selected=shop/$rejected&reason=r
             GET /desk/batches
             POST /desk/batches/upload?caller=shop
             POST /desk/batches/upload?caller%5B%5D=shop
@@ -317,6 +323,12 @@ class CallerAccessTest {
                             .line("ticket-" + review, payment, "", "jane" + review)
                             .start();
                     yield "jane" + review;
+                }
+                case "rejected" -> {
+                    var rejected = new RefundKey(StoreFixture.SHOP, new OperationKey("return-" + review));
+                    var why = new AcceptAnswer.Refused(RefusalCode.PAYMENT_UNKNOWN, "payment_id: register it first");
+                    new RejectedRequests(store.transactions).record(rejected, payment, 1_500L, "EUR", why);
+                    yield rejected.operationKey().value();
                 }
                 case "pausedAt" -> "2020-01-01T00:00:00Z";
                 default -> throw new IllegalArgumentException(name);

@@ -26,6 +26,7 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.AuditLog;
@@ -156,6 +157,7 @@ public final class DeskFixture implements AutoCloseable {
                         WorkList.class,
                         BatchReports.class,
                         LineSearch.class,
+                        RejectedRequests.class,
                         AuditLog.class,
                         PaymentQueries.class,
                         LowBalances.class,

@@ -131,8 +131,34 @@ class IntakeTest {
         assertThat(shop.get("/v1/refunds/" + name + "-b").text("failure_code")).isEqualTo("exceeds_refundable");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'amount_minor':30.5,'currency':'TWD'",
+                "'currency':'TWD','reason':'Miller'",
+                "'amount_minor':60,'currency':'twd','reason':'Miller'",
+                "'amount_minor':60,'currency':'TWD','metadata':{'Miller':1}"
+            })
+    void malformed_request_is_recorded_without_its_text(String fields) {
+        String body = ("{'payment_id':'" + pay + "'," + fields + "}").replace('\'', '"');
+
+        assertThat(shop.post("/v1/refunds", name, body).brief()).isEqualTo("400 body_invalid");
+
+        assertThat(fixture.sql
+                        .sql("SELECT * FROM rejected_requests WHERE operation_key = ?")
+                        .param(name)
+                        .query()
+                        .singleRow())
+                .containsEntry("payment_id", pay)
+                .containsEntry("code", "body_invalid")
+                .asString()
+                .doesNotContain("Miller");
+        shop.post("/v1/refunds/" + name + "/cancel", null, "");
+        assertThat(shop.post("/v1/refunds", name, body).brief()).isEqualTo("422 operation_key_cancelled");
+    }
+
     @Test
-    void refusal_of_the_request_itself_is_forgotten() {
+    void rejected_request_leaves_its_key_free() {
         assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("422 payment_unknown");
         shop.pay(pay, 100);
 

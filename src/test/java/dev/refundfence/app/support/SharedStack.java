@@ -112,6 +112,7 @@ public final class SharedStack {
                                         "rules",
                                         "past",
                                         "retention",
+                                        "returns",
                                         "mover",
                                         "thief"))
                         .with(account(2, VIEWER, "viewer"))

@@ -21,6 +21,7 @@ import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -116,7 +117,8 @@ class WorkersTest {
                 new Payments(transactions),
                 new Registrations(transactions, provider.alone()));
         return new RefundActivitiesImpl(
-                new WorkflowRequests(new RequestVerifier(Map.of(), false), requests),
+                new WorkflowRequests(
+                        new RequestVerifier(Map.of(), false), requests, new RejectedRequests(transactions)),
                 new Withdrawals(transactions),
                 scene.claims,
                 scene.admissions,

@@ -25,7 +25,8 @@ public sealed interface Acceptance {
 
     /**
      * The request cannot be accepted as it is. If {@link RefundClient#status} shows the refund as failed, that is its
-     * outcome. Otherwise nothing was stored, so correct the request and send it under the same key.
+     * outcome. Otherwise nothing was stored, so correct the request and send it under the same key. After the code {@code operation_key_cancelled},
+     * stop: the key was cancelled, and is never paid.
      *
      * @param code a stable error code, such as {@code exceeds_refundable} (docs/reference/errors.md)
      * @param message says in English what is wrong and how to fix it
@@ -53,6 +54,7 @@ public sealed interface Acceptance {
         }
         Set<String> permanent = Set.of(
                 "idempotency_key_invalid",
+                "operation_key_cancelled",
                 "body_invalid",
                 "body_too_large",
                 "payment_conflict",

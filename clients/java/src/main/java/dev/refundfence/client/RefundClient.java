@@ -78,7 +78,7 @@ public interface RefundClient {
 
     /**
      * Cancels a refund that cannot have been paid. If its request has not arrived yet, the key is cancelled in advance, and {@link #status}
-     * stays empty until the request arrives.
+     * stays empty until the request is stored as cancelled. A request that cannot be stored gets the code {@code operation_key_cancelled}.
      */
     Cancellation cancel(String key);
 

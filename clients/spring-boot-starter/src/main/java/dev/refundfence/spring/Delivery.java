@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ final class Delivery {
     private final Outbox outbox;
     private final RefundClient client;
     private final TransactionOperations listenerTransactions;
-    private final Consumer<Refund> listeners;
+    private final Supplier<Stream<RefundListener>> listeners;
     private final Duration watchClosedRefundsFor;
 
     /** {@code watchClosedRefundsFor} is the age at which a closed refund's status is read a last time. */
@@ -42,7 +43,7 @@ final class Delivery {
             Outbox outbox,
             RefundClient client,
             TransactionOperations listenerTransactions,
-            Consumer<Refund> listeners,
+            Supplier<Stream<RefundListener>> listeners,
             Duration watchClosedRefundsFor) {
         this.outbox = outbox;
         this.client = client;
@@ -87,6 +88,15 @@ final class Delivery {
         Registration answer = client.register(OutboxJson.parsePayment(claim.body()));
         if (answer instanceof Registration.Refused refused) {
             markRefusedAndBackOff(claim, refused.code() + ": " + refused.message());
+            // These requests are not sent until the registration is corrected.
+            for (Outbox.WaitingRefund waiting : outbox.waitingRefunds(claim.paymentId())) {
+                notifyIfNewRejection(
+                        waiting.attempt(),
+                        new Rejection(
+                                OutboxJson.parseRefund(waiting.body()),
+                                refused.code(),
+                                "payment: " + refused.message()));
+            }
         } else {
             outbox.inRelayTransaction(() -> outbox.markDelivered(claim, null, null));
         }
@@ -98,6 +108,9 @@ final class Delivery {
             markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (!claim.delivered()) {
             sendRefundRequest(claim, request);
+        } else if (Refund.State.CANCELLED.name().equals(claim.lastNotifiedOutcome())) {
+            // A key that was cancelled while its request was rejected never gets a refund.
+            outbox.inRelayTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), null));
         } else if (claim.lastNotifiedOutcome() == null) {
             // Refund Fence has lost the refund in a database restore. It may have been cancelled before that, which
             // the outbox would not know, so the row only records the problem, and a person decides whether to request
@@ -114,9 +127,8 @@ final class Delivery {
         }
     }
 
-    // The listeners get only what client.status() returns, never the result of client.request(). Anyone who can write
-    // to
-    // Temporal's namespace can forge a rejection, which could make the application pay the customer again.
+    // A stored refund's outcome comes only from client.status(), never from the result of client.request(). Anyone who
+    // can write to Temporal's namespace can forge a rejection, which could make the application pay the customer again.
     private void sendRefundRequest(Claim claim, NewRefund request) {
         Acceptance answer;
         try {
@@ -140,23 +152,63 @@ final class Delivery {
         if (stored.isPresent() && isSameRefund(request, answer, stored.get())) {
             markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
-            markRefusedAndBackOff(claim, "operation_key_conflict: " + conflict.message());
+            handleRejection(claim, new Rejection(request, "operation_key_conflict", conflict.message()), true);
+        } else if (answer instanceof Acceptance.Refused refused
+                && refused.code().equals("operation_key_cancelled")) {
+            // The client through Temporal has confirmed this code over HTTP.
+            notifyOfOutcome(claim, cancelledRefund(request), null);
         } else if (answer instanceof Acceptance.Refused refused) {
-            markRefusedAndBackOff(claim, refused.code() + ": " + refused.message());
-        } else if (answer instanceof Acceptance.Deferred deferred
-                && request.payment() != null
-                && Set.of("payment_unknown", "provider_unknown").contains(deferred.code())) {
-            // The payment in the request may be wrong. Marking the row as refused lets the application replace it under
-            // the same key. Until then the row is still retried.
-            markRefusedAndBackOff(claim, deferred.code() + ": " + deferred.message());
+            handleRejection(claim, new Rejection(request, refused.code(), refused.message()), true);
         } else if (answer instanceof Acceptance.Deferred deferred) {
-            if (deferred.code().equals("payment_unknown")) {
+            if (request.payment() == null && deferred.code().equals("payment_unknown")) {
                 outbox.markRegistrationsUndelivered(request.paymentId());
             }
-            recordProblemAndBackOff(claim, deferred.code() + ": " + deferred.message());
+            // The payment in the request may be wrong. Marking the row as refused lets the application replace it under
+            // the same key. Until then the row is still retried.
+            boolean mayBeWrong = request.payment() != null
+                    && Set.of("payment_unknown", "provider_unknown").contains(deferred.code());
+            handleRejection(claim, new Rejection(request, deferred.code(), deferred.message()), mayBeWrong);
         } else {
             recordProblemAndBackOff(claim, "the refund service has accepted it, and does not know it");
         }
+    }
+
+    /** The retry is scheduled first, so that a listener can replace the request without waiting for the backoff. */
+    private void handleRejection(Claim claim, Rejection rejection, boolean mayBeReplaced) {
+        String problem = rejection.code() + ": " + rejection.message();
+        if (mayBeReplaced) {
+            markRefusedAndBackOff(claim, problem);
+        } else {
+            recordProblemAndBackOff(claim, problem);
+        }
+        if (!rejection.code().equals("provider_unavailable")) {
+            notifyIfNewRejection(claim.attempt(), rejection);
+        }
+    }
+
+    private void notifyIfNewRejection(long attempt, Rejection rejection) {
+        listenerTransactions.executeWithoutResult(transaction -> {
+            outbox.requireTransactionOnRelayTable();
+            if (outbox.markRejectionNotified(rejection.key(), attempt, rejection.code())) {
+                listeners.get().forEach(listener -> listener.onRejection(rejection));
+            }
+        });
+    }
+
+    /** The outcome of a request that was never stored. If it was for all that is left, its amount is zero. */
+    private static Refund cancelledRefund(NewRefund request) {
+        var withoutPayment = new NewRefund(
+                request.key(),
+                request.paymentId(),
+                request.amount(),
+                request.reason(),
+                request.metadata(),
+                request.bulk(),
+                null,
+                request.all(),
+                null,
+                request.providerFields());
+        return new Refund(withoutPayment, Refund.State.CANCELLED, null, null, null, null);
     }
 
     /**
@@ -196,10 +248,14 @@ final class Delivery {
             // If a listener throws, the retry then only reads the status, and does not repeat the request.
             outbox.markStored(claim);
         }
+        notifyOfOutcome(claim, refund, next);
+    }
+
+    private void notifyOfOutcome(Claim claim, Refund refund, @Nullable Duration nextRead) {
         listenerTransactions.executeWithoutResult(transaction -> {
             outbox.requireTransactionOnRelayTable();
-            if (outbox.markDelivered(claim, outcome, next)) {
-                listeners.accept(refund);
+            if (outbox.markDelivered(claim, outcomeText(refund), nextRead)) {
+                listeners.get().forEach(listener -> listener.onOutcome(refund));
             }
         });
     }

@@ -92,6 +92,9 @@ final class Outbox {
     /** One registration of a payment. {@code refused} is true if Refund Fence has refused it. */
     record PaymentRow(String name, String body, boolean refused) {}
 
+    /** An undelivered refund request. {@code attempt} is its row's fencing token. */
+    record WaitingRefund(String body, long attempt) {}
+
     /** Counts the rows that are undelivered or whose last attempt failed. {@code problems} has the five oldest rows' error texts. */
     record Backlog(long rows, Duration longestWait, List<String> problems) {}
 
@@ -117,7 +120,7 @@ final class Outbox {
             }
             createTable(script);
         }
-        if (!hasColumn("urgent")) {
+        if (!hasColumn("last_rejection_code")) {
             throw new IllegalStateException("the table refund_outbox does not match " + script.getPath()
                     + " in the starter's jar; if an older starter created it, see docs/how-to/change-over.md");
         }
@@ -216,7 +219,8 @@ final class Outbox {
                 .isEmpty();
         // Replacing a refund's body is safe: its idempotency key stays, so at most one of the two requests is paid.
         jdbc.update(
-                "UPDATE refund_outbox SET payment_id = ?, body = ?, urgent = ?, refused = FALSE, attempt = attempt + 1, due_at = ?"
+                "UPDATE refund_outbox SET payment_id = ?, body = ?, urgent = ?, refused = FALSE, last_rejection_code = NULL,"
+                        + " attempt = attempt + 1, due_at = ?"
                         + " WHERE kind = ? AND name = ? AND (refused OR (? AND NOT delivered))",
                 paymentId,
                 body,
@@ -262,8 +266,11 @@ final class Outbox {
     private boolean makeAwaitedRegistrationsUrgent(long dueBy) {
         return inRelayTransaction(() -> {
             List<String> names = jdbc.queryForList(SELECT_REGISTRATIONS_THAT_HOLD_URGENT_REFUNDS, String.class, dueBy);
-            names.forEach(name ->
-                    jdbc.update("UPDATE refund_outbox SET urgent = TRUE WHERE kind = 'payment' AND name = ?", name));
+            // A rejected registration is retried at once, so that the listeners learn why the new refund waits.
+            names.forEach(name -> jdbc.update(
+                    "UPDATE refund_outbox SET urgent = TRUE, due_at = CASE WHEN refused THEN 0 ELSE due_at END"
+                            + " WHERE kind = 'payment' AND name = ?",
+                    name));
             return !names.isEmpty();
         });
     }
@@ -318,6 +325,31 @@ final class Outbox {
                         claim.kind(),
                         claim.name(),
                         claim.attempt());
+    }
+
+    /**
+     * Records in the current transaction that the {@link RefundListener}s have received this rejection of a refund request.
+     *
+     * @return false, with nothing written, if they have had this code last, or if the row has another {@code attempt} by now
+     */
+    boolean markRejectionNotified(String key, long attempt, String code) {
+        return 1
+                == jdbc.update(
+                        "UPDATE refund_outbox SET last_rejection_code = ?" + WHERE_CLAIM_IS_CURRENT
+                                + " AND COALESCE(last_rejection_code, '') <> ?",
+                        code,
+                        KIND_REFUND,
+                        key,
+                        attempt,
+                        code);
+    }
+
+    /** The payment's refund requests that Refund Fence has not stored yet. */
+    List<WaitingRefund> waitingRefunds(String paymentId) {
+        return inRelayTransaction(() -> jdbc.query(
+                "SELECT body, attempt FROM refund_outbox WHERE kind = 'refund' AND payment_id = ? AND NOT delivered",
+                (row, number) -> new WaitingRefund(row.getString(1), row.getLong(2)),
+                paymentId));
     }
 
     /** Records only that Refund Fence has stored the row's request. The claim stays current. */

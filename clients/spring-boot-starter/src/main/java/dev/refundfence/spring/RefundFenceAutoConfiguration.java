@@ -70,7 +70,7 @@ public final class RefundFenceAutoConfiguration {
                 outbox,
                 client,
                 new TransactionTemplate(transactionManager),
-                refund -> listeners.orderedStream().forEach(listener -> listener.onOutcome(refund)),
+                listeners::orderedStream,
                 settings.outbox().watchFor());
     }
 

@@ -16,6 +16,8 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     refused               BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The outcome that was last passed to the RefundListeners, such as 'SUCCEEDED 30.00 EUR'.
     last_notified_outcome VARCHAR(255) NULL,
+    -- The code of the rejection that was last passed to them, such as 'payment_unknown'.
+    last_rejection_code   VARCHAR(64)  NULL,
     -- The fencing token. It rises when a relay claims the row, and that relay's later updates require the same value.
     attempt               BIGINT       NOT NULL DEFAULT 0,
     -- Why the last attempt failed.

@@ -8,6 +8,7 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     delivered             BOOLEAN      NOT NULL DEFAULT FALSE,
     refused               BOOLEAN      NOT NULL DEFAULT FALSE,
     last_notified_outcome VARCHAR(255) NULL,
+    last_rejection_code   VARCHAR(64)  NULL,
     attempt               BIGINT       NOT NULL DEFAULT 0,
     problem               VARCHAR(500) NULL,
     waiting_since         BIGINT       NULL,

@@ -65,6 +65,8 @@ abstract class OutboxSuite {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     volatile FakeRefundClient service;
     private volatile Consumer<Refund> inListener;
+    private final List<String> rejections = new CopyOnWriteArrayList<>();
+    private volatile Consumer<Rejection> inRejectionListener;
     private volatile String traceOfRequest;
     private volatile boolean isStatusUnreachable;
     private List<String> database;
@@ -98,10 +100,19 @@ abstract class OutboxSuite {
                         throw thrown.getCause();
                     }
                 });
-        RefundListener listener = refund -> {
-            jdbc.update("INSERT INTO heard (what) VALUES (?)", refund.key() + " " + refund.state());
-            inListener.accept(refund);
-            calls.add(refund);
+        RefundListener listener = new RefundListener() {
+            @Override
+            public void onOutcome(Refund refund) {
+                jdbc.update("INSERT INTO heard (what) VALUES (?)", refund.key() + " " + refund.state());
+                inListener.accept(refund);
+                calls.add(refund);
+            }
+
+            @Override
+            public void onRejection(Rejection rejection) {
+                inRejectionListener.accept(rejection);
+                rejections.add(rejection.key() + " " + rejection.code());
+            }
         };
         return new SpringApplicationBuilder(Shop.class)
                 .properties(Map.of(
@@ -145,6 +156,8 @@ abstract class OutboxSuite {
         service = new FakeRefundClient();
         isStatusUnreachable = false;
         inListener = refund -> {};
+        rejections.clear();
+        inRejectionListener = rejection -> {};
         commit(() -> refunds.register(PAYMENT));
     }
 
@@ -379,12 +392,12 @@ abstract class OutboxSuite {
 
     @Test
     void outdated_table_is_rejected() {
-        jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN urgent TO other");
+        jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN last_rejection_code TO other");
         try {
             assertThatThrownBy(() -> shop.getBean(Outbox.class).ensureAndLocateTable(true))
                     .hasMessageContaining("change-over.md");
         } finally {
-            jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN other TO urgent");
+            jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN other TO last_rejection_code");
         }
     }
 
@@ -476,6 +489,72 @@ abstract class OutboxSuite {
 
         assertThat(calls).map(Refund::failureCode).containsExactly("exceeds_refundable");
         assertThat(problems()).hasSize(2).asString().contains("dollars: currency_mismatch", "early: payment_unknown");
+    }
+
+    @Test
+    void each_rejection_is_reported_once() {
+        commit(() -> refunds.request("one", "late", new Money(3_000, "USD")));
+        relay.drain();
+        service.setServiceDown(true);
+        relay.drain();
+        service.setServiceDown(false);
+        relay.drain();
+        service.register(new NewPayment("late", "stripe", "pi_late", euros(100)));
+        relay.drain();
+        assertThat(heard()).isEmpty();
+
+        commit(() -> refunds.request("one", "late", euros(30)));
+        relay.drain();
+
+        assertThat(rejections).containsExactly("one payment_unknown", "one currency_mismatch");
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+    }
+
+    @Test
+    void rejection_listener_is_retried_and_can_correct_the_request() {
+        commit(() -> refunds.request("one", "pay", new Money(3_000, "USD")));
+        inRejectionListener = rejection -> {
+            throw new IllegalStateException("not now");
+        };
+        relay.drain();
+
+        inRejectionListener = rejection -> refunds.request("one", "pay", euros(30));
+        relay.drain();
+        processDueRows();
+
+        assertThat(rejections).containsExactly("one currency_mismatch");
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+    }
+
+    @Test
+    void rejected_registration_is_reported_for_its_refund() {
+        service.register(new NewPayment("pay", "stripe", "pi_of_another_customer", euros(100)));
+        processDueRows();
+
+        request("one", 30);
+        processDueRows();
+
+        assertThat(rejections).containsExactly("one payment_conflict");
+        relay.drain();
+        assertThat(rejections).hasSize(1);
+    }
+
+    @Test
+    void dismissed_request_ends_as_cancelled() {
+        commit(() -> refunds.request(NewRefund.allThatIsLeft("one", "unregistered", "EUR")));
+        relay.drain();
+
+        service.cancel("one");
+        relay.drain();
+        relay.recheck("one");
+        relay.drain();
+
+        assertThat(rejections).containsExactly("one payment_unknown");
+        assertThat(heard()).containsExactly("one CANCELLED");
+        assertThat(problems()).isEmpty();
+        requests.clear();
+        relay.drain();
+        assertThat(requests).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.refundfence.demo;
 
+import java.net.URI;
+import dev.refundfence.client.HttpRefundClient;
 import static dev.refundfence.demo.StarterShop.AMOUNT;
 import static io.temporal.api.enums.v1.WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_COMPLETED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -118,6 +120,20 @@ class StarterRunsIT {
         int rejectedRuns = runs().size() - keys.size();
         System.out.printf("%d rejected requests made %d runs in eleven minutes%n", keys.size(), rejectedRuns);
         assertThat(rejectedRuns).isBetween(2 * keys.size(), 6 * keys.size());
+    }
+
+    @Test
+    void cancelled_rejection_ends_its_row() {
+        shop.inTransaction(refunds -> refunds.request("not-owed", "never-registered", AMOUNT));
+        await(() -> shop.rejections.containsKey("not-owed"));
+        assertThat(shop.rejections).containsEntry("not-owed", "payment_unknown");
+
+        var caller = shop.stack.caller();
+        new HttpRefundClient(URI.create(shop.stack.applicationUrl()), caller.caller(), caller.secret()).cancel("not-owed");
+        advanceClock(Duration.ofMinutes(2));
+
+        assertThat(shop.outcomes).containsEntry("not-owed", Refund.State.CANCELLED);
+        assertThat(count("name = 'not-owed' AND due_at IS NULL AND problem IS NULL")).isOne();
     }
 
     /** Waits for each refund's completed run and for its outcome at the shop, and checks what Stripe has paid. */

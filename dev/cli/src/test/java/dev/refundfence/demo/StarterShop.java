@@ -1,5 +1,6 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.spring.Rejection;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.client.NewPayment;
@@ -53,6 +54,9 @@ final class StarterShop implements AutoCloseable {
     /** What the shop's listener has received, by operation key. */
     final Map<String, Refund.State> outcomes = new ConcurrentHashMap<>();
 
+    /** The code of the latest rejection that the listener has received, by operation key. */
+    final Map<String, String> rejections = new ConcurrentHashMap<>();
+
     private final HikariDataSource pool = new HikariDataSource();
     private AnnotationConfigApplicationContext spring = new AnnotationConfigApplicationContext();
 
@@ -74,7 +78,17 @@ final class StarterShop implements AutoCloseable {
         spring.getEnvironment().getPropertySources().addFirst(new MapPropertySource("shop", all));
         // Wrapped, so that the pool outlives the context.
         DataSource database = new DelegatingDataSource(pool);
-        RefundListener listener = refund -> outcomes.put(refund.key(), refund.state());
+        RefundListener listener = new RefundListener() {
+            @Override
+            public void onOutcome(Refund refund) {
+                outcomes.put(refund.key(), refund.state());
+            }
+
+            @Override
+            public void onRejection(Rejection rejection) {
+                rejections.put(rejection.key(), rejection.code());
+            }
+        };
         spring.registerBean(DataSource.class, () -> database);
         spring.registerBean(PlatformTransactionManager.class, () -> new JdbcTransactionManager(database));
         spring.registerBean(WorkflowClient.class, () -> temporal);

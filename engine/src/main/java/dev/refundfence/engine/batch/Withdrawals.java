@@ -56,6 +56,15 @@ public final class Withdrawals {
         return withdrawLines(key, answer, next -> cancelAndAudit(next, operator, null, null));
     }
 
+    /** As {@link Cancellations#dismissRejected}. */
+    public boolean dismissRejected(RefundKey key, String operator, String reason) {
+        boolean isDismissed = cancellations.dismissRejected(key, operator, reason);
+        if (isDismissed) {
+            withdrawLines(key, new CancelAnswer.CancelledBeforeRequest(), cancellations::cancel);
+        }
+        return isDismissed;
+    }
+
     /** As {@link Cancellations#cancelFromWorkflow}. */
     public CancelAnswer cancelFromWorkflow(RefundKey key) {
         CancelAnswer answer = cancellations.cancelFromWorkflow(key);

@@ -27,6 +27,8 @@ public final class OperatorActions {
         REFUND_ALONE,
         /** An operator cancelled a refund that cannot have been paid. */
         CANCEL_REFUND,
+        /** An operator dismissed a rejected request, which cancels its key. The detail is the rejection's code. */
+        DISMISS_REQUEST,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,
         /** An operator found a payment at its provider, and registered it for a caller. */

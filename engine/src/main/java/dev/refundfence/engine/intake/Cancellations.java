@@ -66,6 +66,26 @@ public final class Cancellations {
         });
     }
 
+    /**
+     * Dismisses a {@linkplain RejectedRequests rejected request}: leaves a tombstone and an entry in the audit log. It never cancels a
+     * refund, because the operator has seen none.
+     *
+     * @return false, with nothing changed, if the request is not listed, for example because a retry has just been accepted
+     */
+    public boolean dismissRejected(RefundKey key, String operator, String reason) {
+        return transactions.run(sql -> {
+            RecoveryMode.requireOff(sql);
+            RejectedRequests.RejectedRequest request = RejectedRequests.find(sql, key);
+            if (request == null || !OperationKeys.tryToTake(sql, key)) {
+                return TransactionResult.rollBack(false);
+            }
+            var target =
+                    new ActionTarget(request.caller(), request.operationKey(), request.paymentId(), request.amount());
+            OperatorActions.record(sql, new Action(operator, Kind.DISMISS_REQUEST, target, request.code(), reason));
+            return TransactionResult.commit(true);
+        });
+    }
+
     /** Cancels a stored refund for its requester, and stores {@code code} as its failure code. Idempotent. */
     public CancelAnswer cancelAsRequester(long jobId, String requester, String code) {
         return transactions.run(sql -> {

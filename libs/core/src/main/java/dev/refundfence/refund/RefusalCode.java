@@ -39,7 +39,9 @@ public enum RefusalCode implements LowerCaseEnum {
      */
     BALANCE_UNDECIDED,
     /** The amount is more than the caller may still refund today (UTC) in this currency. */
-    DAILY_LIMIT_EXCEEDED;
+    DAILY_LIMIT_EXCEEDED,
+    /** The request would get another of these codes, but its key was cancelled, so correcting it is pointless. */
+    OPERATION_KEY_CANCELLED;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static RefusalCode of(String word) {

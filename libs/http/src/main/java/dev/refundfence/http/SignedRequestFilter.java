@@ -22,6 +22,9 @@ import org.springframework.web.servlet.NoHandlerFoundException;
  */
 public final class SignedRequestFilter extends OncePerRequestFilter {
 
+    /** The request attribute with the verified body as a {@code byte[]}, for reading it again after an error. Absent for a {@link CsvBody}. */
+    public static final String BODY_ATTRIBUTE = "refundfence.body";
+
     private final RequestAuthenticator authenticator;
     private final HandlerLookup handlers;
     private final HandlerExceptionResolver errors;
@@ -77,6 +80,7 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
                     CsvBody.ATTRIBUTE,
                     new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
         }
+        request.setAttribute(BODY_ATTRIBUTE, body);
         return new VerifiedRequest(request, sender.caller(), body == null ? new byte[0] : body);
     }
 

@@ -21,6 +21,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundFilter;
@@ -67,6 +68,7 @@ class PaymentController {
     private final Payments balances;
     private final RefundSearch refunds;
     private final LineSearch lines;
+    private final RejectedRequests rejected;
     private final Resolutions resolutions;
     private final ReviewService service;
     private final Registrations registrations;
@@ -77,6 +79,7 @@ class PaymentController {
             Payments balances,
             RefundSearch refunds,
             LineSearch lines,
+            RejectedRequests rejected,
             Resolutions resolutions,
             ReviewService service,
             Registrations registrations,
@@ -89,6 +92,7 @@ class PaymentController {
         this.balances = balances;
         this.refunds = refunds;
         this.lines = lines;
+        this.rejected = rejected;
     }
 
     /** {@code suggest} is the amount in minor units that the form for a new refund starts with, instead of all that is left. */
@@ -147,6 +151,12 @@ class PaymentController {
         // Lines before refunds, so that a line that becomes a refund in between is not missing from both.
         LineSearch.Matches batchLines = lines.ofPayment(payment.caller(), payment.paymentId());
         PaymentQueries.Details details = detailsOrThrow(payment);
+        List<RejectedRequests.RejectedRequest> rejections = rejected.ofPayment(
+                payment.caller().value(),
+                Stream.concat(
+                                Stream.of(details.stored().payment().paymentId()),
+                                Stream.ofNullable(details.stored().secondId()))
+                        .toList());
         RefundSearch.Page ours =
                 refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
         List<RefundDetails.Refund> listed = ours.items().stream()
@@ -200,6 +210,7 @@ class PaymentController {
                         batchLines.lines().stream()
                                 .filter(line -> line.refund() == null)
                                 .toList())
+                .addObject("rejected", rejections)
                 .addObject("hasAllLines", batchLines.isComplete())
                 .addObject("waitingLines", batchLines.waiting())
                 .addObject("waitingSummary", LineSummary.ofWaiting(batchLines.waiting(), user))

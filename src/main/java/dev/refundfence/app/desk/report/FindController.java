@@ -13,6 +13,8 @@ import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.intake.RejectedRequests;
+import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundFilter.Ids;
@@ -87,13 +89,20 @@ public class FindController {
 
     private final RefundSearch search;
     private final LineSearch lines;
+    private final RejectedRequests rejected;
     private final Providers providers;
     private final CsvExports exports;
     private final SearchTokens tokens;
 
     FindController(
-            RefundSearch search, LineSearch lines, Providers providers, CsvExports exports, SearchTokens tokens) {
+            RefundSearch search,
+            LineSearch lines,
+            RejectedRequests rejected,
+            Providers providers,
+            CsvExports exports,
+            SearchTokens tokens) {
         this.lines = lines;
+        this.rejected = rejected;
         this.tokens = tokens;
         this.search = search;
         this.providers = providers;
@@ -161,6 +170,8 @@ public class FindController {
         ListFilters query = days.addToFilters(given).with("after", "").with("sums", "");
         RefundFilter filter = toRefundFilter(text, query, days);
         PageCursor after = given.after();
+        // Read before the refunds, so that a request that is accepted in between is not missing from both.
+        List<RejectedRequest> rejections = text == null || after != null ? List.of() : rejected.search(text);
         RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
         PageCursor next = page.next();
         List<StoredPayment> payments = text == null || after != null ? List.of() : search.paymentsMatchingText(text);
@@ -170,7 +181,7 @@ public class FindController {
                 text == null || after != null ? LineSearch.Matches.NONE : lines.search(text, search.possibleIds(text));
         List<FoundLine> otherLines = withoutListedRefunds(matches.lines(), refunds);
         boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
-        String onlyMatch = isOnlyText && next == null && matches.isComplete()
+        String onlyMatch = isOnlyText && next == null && matches.isComplete() && rejections.isEmpty()
                 ? linkToOnlyMatch(payments, refunds, otherLines, user)
                 : null;
         if (onlyMatch != null) {
@@ -193,6 +204,7 @@ public class FindController {
                                 && !periodLinks(user).containsValue(query.toUrl(PATH)))
                 .addAttribute("providers", providers.names())
                 .addAttribute("callers", search.callers())
+                .addAttribute("rejected", rejections)
                 .addAttribute("lines", otherLines)
                 .addAttribute("hasAllLines", matches.isComplete())
                 .addAttribute("refunds", refunds)

@@ -13,6 +13,7 @@ import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
@@ -41,6 +42,7 @@ class Inbox {
 
     private final WorkList workList;
     private final Batches batches;
+    private final RejectedRequests rejected;
     private final BacklogCounts backlog;
     private final RecoveryMonitor recovery;
     private final OpenDifferences differences;
@@ -50,6 +52,7 @@ class Inbox {
     Inbox(
             WorkList workList,
             Batches batches,
+            RejectedRequests rejected,
             BacklogCounts backlog,
             RecoveryMonitor recovery,
             StandstillMonitor standstills,
@@ -58,6 +61,7 @@ class Inbox {
         this.providers = properties.enabledProviders().keySet();
         this.workList = workList;
         this.batches = batches;
+        this.rejected = rejected;
         this.backlog = backlog;
         this.recovery = recovery;
         this.differences = new OpenDifferences(workList.transactions());
@@ -103,6 +107,7 @@ class Inbox {
         batches.listPausedOrAwaitingApproval(MAX_BATCHES)
                 .forEach(batch -> tasks.add(batch.pause() == null ? awaitingApproval(batch) : paused(batch)));
         batches.listWithUnhandledLines(MAX_BATCHES).forEach(batch -> tasks.add(unpaid(batch)));
+        rejected.groups().forEach(group -> tasks.add(rejectedRequests(group)));
         // The rest concerns all callers, so an operator who is limited to some gets none of it.
         if (VisibleCallers.current() != null) {
             return new Summary(workList.totals(), tasks, List.of());
@@ -204,6 +209,19 @@ class Inbox {
                 link(batch),
                 null,
                 batch.changedAt());
+    }
+
+    private static Task rejectedRequests(RejectedRequests.Group group) {
+        String detail = group.count() == 1 ? group.anyKey() + " · " + group.caller() : group.caller();
+        return new Task(
+                "rejected " + group.caller() + " " + group.code(),
+                group.count(),
+                "check",
+                message("inbox.rejected", group.count(), message("rejection." + group.code())),
+                group.isFull() ? detail + " · " + message("inbox.rejected_more") : detail,
+                RejectedRequestsController.link(group.caller(), group.code()),
+                null,
+                group.since());
     }
 
     private static String link(Batch batch) {

@@ -14,6 +14,7 @@ import dev.refundfence.client.Registration;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -88,6 +89,11 @@ public final class TemporalRefundClient implements RefundClient {
         String code = String.valueOf(result.code());
         if (code.startsWith("signature_")) {
             throw new CredentialsRefusedException(caller.value(), code);
+        }
+        if (code.equals(RefusalCode.OPERATION_KEY_CANCELLED.word())) {
+            // Any user of the namespace can forge a result. After this one the caller may pay in another way, so
+            // confirm it.
+            return http.request(refund);
         }
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();

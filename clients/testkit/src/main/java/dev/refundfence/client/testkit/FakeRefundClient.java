@@ -177,9 +177,14 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund request) {
-        return callWithInjectedFaults(() -> request.payment() == null
-                ? acceptUnlessKeyIsUsed(withPaymentId(request, storedId(request.paymentId())))
-                : registerAndAccept(request.payment(), request));
+        return callWithInjectedFaults(() -> {
+            Acceptance result = request.payment() == null
+                    ? acceptUnlessKeyIsUsed(withPaymentId(request, storedId(request.paymentId())))
+                    : registerAndAccept(request.payment(), request);
+            return keysCancelledInAdvance.contains(request.key()) && !refunds.containsKey(request.key())
+                    ? Acceptance.fromErrorCode("operation_key_cancelled", "operation_key: it was cancelled")
+                    : result;
+        });
     }
 
     /** Never waits, because the fake provider answers at once or not at all. */
@@ -212,6 +217,7 @@ public final class FakeRefundClient implements RefundClient {
         });
     }
 
+    /** For a key whose request was rejected, this also imitates an operator who dismisses that request. */
     @Override
     public Cancellation cancel(String key) {
         String valid = new OperationKey(key).value();

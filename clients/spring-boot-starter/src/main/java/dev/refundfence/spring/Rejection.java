@@ -1,0 +1,18 @@
+package dev.refundfence.spring;
+
+import dev.refundfence.client.NewRefund;
+
+/**
+ * Why Refund Fence has not accepted a committed request so far. See {@link RefundListener#onRejection}. Immutable.
+ *
+ * @param request as it was passed to {@link Refunds#request}
+ * @param code a stable error code, such as {@code payment_unknown} or {@code currency_mismatch} (docs/reference/errors.md)
+ * @param message says in English what is wrong and how to fix it
+ */
+public record Rejection(NewRefund request, String code, String message) {
+
+    /** The idempotency key under which the refund was requested. */
+    public String key() {
+        return request.key();
+    }
+}

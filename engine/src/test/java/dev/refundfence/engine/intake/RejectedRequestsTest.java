@@ -1,0 +1,153 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
+import static dev.refundfence.engine.schema.Tables.REJECTED_REQUESTS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.intake.RejectedRequests.Group;
+import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Rejected requests are listed until their key is accepted or dismissed. */
+@Tag("service")
+class RejectedRequestsTest {
+
+    private static final Refused UNKNOWN = new Refused(RefusalCode.PAYMENT_UNKNOWN, "payment_id: register it first");
+    private static final Refused MISMATCH = new Refused(RefusalCode.CURRENCY_MISMATCH, "currency: not USD");
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final RejectedRequests rejected = new RejectedRequests(store.transactions);
+    private final ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
+    private final String key = request.key().operationKey().value();
+    private final String otherCaller = UUID.randomUUID().toString();
+
+    @Test
+    void latest_rejection_is_listed_until_accepted() {
+        reject(UNKNOWN);
+        reject(MISMATCH);
+        rejected.deleteResolved();
+        assertThat(rejected.search(key)).map(RejectedRequest::code).containsExactly("currency_mismatch");
+
+        store.acceptances.accept(request);
+
+        assertThat(rejected.search(key)).isEmpty();
+        rejected.deleteResolved();
+        assertThat(reject(UNKNOWN)).isEqualTo(UNKNOWN);
+        int rows = store.transactions.read(
+                sql -> sql.fetchCount(REJECTED_REQUESTS, REJECTED_REQUESTS.OPERATION_KEY.eq(key)));
+        assertThat(rows).isZero();
+    }
+
+    @Test
+    void dismissal_leaves_a_tombstone_and_one_audit_entry() {
+        assertThat(dismiss()).as("a key that was never rejected").isFalse();
+        reject(UNKNOWN);
+
+        assertThat(List.of(dismiss(), dismiss())).containsExactly(true, false);
+
+        assertThat(reject(UNKNOWN).code()).isEqualTo(RefusalCode.OPERATION_KEY_CANCELLED);
+        assertThat(rejected.search(key)).isEmpty();
+        assertThat(auditedActions()).containsExactly("dismiss_request");
+        store.acceptances.accept(request);
+        assertThat(state()).isEqualTo(RefundState.CANCELLED);
+    }
+
+    @Test
+    void dismissal_does_not_cancel_a_concurrent_accept() {
+        reject(UNKNOWN);
+
+        try (var accept = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.acceptances.accept(request))) {
+            CompletableFuture<Boolean> dismissal =
+                    CompletableFuture.supplyAsync(this::dismiss, Thread::startVirtualThread);
+            Blocked.untilWaiting(store, dismissal, "%operation_keys%");
+
+            assertThat(accept.goOn()).isInstanceOf(AcceptAnswer.Accepted.class);
+            assertThat(dismissal.join()).isFalse();
+        }
+        assertThat(state()).isEqualTo(RefundState.READY);
+        assertThat(auditedActions()).isEmpty();
+    }
+
+    @Test
+    void flood_keeps_the_oldest_and_hides_no_other_code() {
+        for (int i = 0; i < RejectedRequests.MAX_PER_CODE + 10; i++) {
+            rejectForOtherCaller("key-" + i, "order-" + i, UNKNOWN);
+        }
+        rejectForOtherCaller("dollars", "order-1", MISMATCH);
+        reject(UNKNOWN);
+
+        assertThat(groupsOfOtherCaller())
+                .extracting(Group::code, Group::count, Group::isFull)
+                .containsExactly(
+                        tuple("currency_mismatch", 1, false),
+                        tuple("payment_unknown", RejectedRequests.MAX_PER_CODE, true));
+        assertThat(rejected.list(otherCaller, "", "", 0).getFirst().operationKey())
+                .isEqualTo("key-0");
+        assertThat(rejected.search(key)).hasSize(1);
+    }
+
+    @Test
+    void flood_for_one_payment_leaves_room_for_others() {
+        for (int i = 0; i < RejectedRequests.MAX_PER_PAYMENT + 10; i++) {
+            rejectForOtherCaller("retry-" + i, "looping", UNKNOWN);
+        }
+        rejectForOtherCaller("real", "order-0098761", UNKNOWN);
+
+        assertThat(groupsOfOtherCaller())
+                .extracting(Group::count, Group::isFull)
+                .containsExactly(tuple(RejectedRequests.MAX_PER_PAYMENT + 1, true));
+        assertThat(List.of("REAL", "Order-0098761", "#98761"))
+                .allSatisfy(text -> assertThat(rejected.search(text))
+                        .map(RejectedRequest::operationKey)
+                        .containsExactly("real"));
+        assertThat(rejected.search("8761")).isEmpty();
+    }
+
+    private Refused reject(Refused why) {
+        return rejected.record(request.key(), request.paymentId(), 1_500L, "EUR", why);
+    }
+
+    private void rejectForOtherCaller(String operationKey, String paymentId, Refused why) {
+        var refund = new RefundKey(new Caller(otherCaller), new OperationKey(operationKey));
+        assertThat(rejected.record(refund, paymentId, 1_500L, "EUR", why)).isEqualTo(why);
+    }
+
+    private List<Group> groupsOfOtherCaller() {
+        return rejected.groups().stream()
+                .filter(group -> group.caller().equals(otherCaller))
+                .toList();
+    }
+
+    private boolean dismiss() {
+        return store.cancels.dismissRejected(request.key(), "ann", "took a voucher");
+    }
+
+    private RefundState state() {
+        return store.rows.job(store.rows.jobId(request.key())).getState();
+    }
+
+    private List<String> auditedActions() {
+        return store.transactions.read(
+                sql -> sql.fetchValues(OPERATOR_ACTIONS.ACTION, OPERATOR_ACTIONS.OPERATION_KEY.eq(key)));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.refundfence.app.desk.review;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.app.desk.page.Messages;
+import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.operator.CallerScoped;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.intake.RejectedRequests;
+import dev.refundfence.engine.intake.RejectedRequests.Group;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Lists the callers' refund requests that were rejected, and lets a reviewer dismiss those that are not owed. */
+@Controller
+class RejectedRequestsController {
+
+    private static final String PATH = "/desk/rejected";
+    private static final int MAX_KEYS_NAMED = 5;
+
+    private final RejectedRequests rejected;
+    private final Withdrawals withdrawals;
+
+    RejectedRequestsController(RejectedRequests rejected, Withdrawals withdrawals) {
+        this.rejected = rejected;
+        this.withdrawals = withdrawals;
+    }
+
+    static String link(String caller, String code) {
+        return PATH + "?caller=" + CurrentUser.encode(caller) + "&code=" + CurrentUser.encode(code);
+    }
+
+    /** An empty filter matches everything. {@code from} is the number of rows to skip, and {@code all} selects every row. */
+    @GetMapping(PATH)
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    ModelAndView list(
+            @RequestParam(defaultValue = "") String caller,
+            @RequestParam(defaultValue = "") String code,
+            @RequestParam(defaultValue = "") String key,
+            @RequestParam(defaultValue = "0") int from,
+            @RequestParam(defaultValue = "false") boolean all) {
+        List<Group> groups = rejected.groups().stream()
+                .filter(group -> key.isEmpty()
+                        && (caller.isEmpty() || group.caller().equals(caller))
+                        && (code.isEmpty() || group.code().equals(code)))
+                .toList();
+        int count = groups.stream().mapToInt(Group::count).sum();
+        int first = from < 0 || from >= count ? 0 : from;
+        return new ModelAndView("rejected")
+                .addObject("rejected", rejected.list(caller, code, key, first))
+                .addObject("isFull", groups.stream().anyMatch(Group::isFull))
+                .addObject("caller", caller)
+                .addObject("code", code)
+                .addObject("all", all)
+                .addObject("count", count)
+                .addObject("from", first)
+                .addObject("size", RejectedRequests.PAGE_SIZE);
+    }
+
+    /** Each of {@code selected} is a caller and an operation key, with a slash between them. The filters select the next page. */
+    @PostMapping(PATH + "/dismiss")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    String dismiss(
+            @RequestParam @Nullable List<String> selected,
+            @RequestParam String reason,
+            @RequestParam(defaultValue = "") String caller,
+            @RequestParam(defaultValue = "") String code,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        String why = ResolutionBody.requireText("reason", DeskRequests.typed(reason));
+        if (selected == null || selected.isEmpty() || selected.size() > RejectedRequests.PAGE_SIZE) {
+            Notice.flashRefusal(redirect, message("many.select_some", RejectedRequests.PAGE_SIZE));
+            return "redirect:" + link(caller, code);
+        }
+        List<RefundKey> keys = selected.stream()
+                .distinct()
+                .map(RejectedRequestsController::parseKey)
+                .toList();
+        List<String> skipped = new ArrayList<>();
+        for (RefundKey key : keys) {
+            if (!withdrawals.dismissRejected(key, user.name(), why)) {
+                skipped.add(key.operationKey().value());
+            }
+        }
+        String done = message("rejected.dismissed", keys.size() - skipped.size());
+        if (skipped.isEmpty()) {
+            Notice.flashSuccess(redirect, done);
+        } else {
+            String named = String.join(", ", skipped.subList(0, Math.min(skipped.size(), MAX_KEYS_NAMED)))
+                    + (skipped.size() > MAX_KEYS_NAMED ? ", …" : "");
+            Notice.flashRefusal(redirect, Messages.joinSentences(done, message("rejected.skipped", named)));
+        }
+        return "redirect:" + link(caller, code);
+    }
+
+    private static RefundKey parseKey(String selected) {
+        String[] parts = selected.split("/", -1);
+        if (parts.length != 2) {
+            throw DeskProblem.DESK_FORM.exception("many.damaged");
+        }
+        return RefundViewModels.parseKey(parts[0], parts[1]);
+    }
+}
