@@ -243,7 +243,7 @@ class RefundsController {
             case AcceptAnswer.AlreadyAccepted before -> loadResponse(request.key(), true);
             case AcceptAnswer.Refused refused -> throw recordRejection(refundRequest, refused);
             case AcceptAnswer.Conflict conflict ->
-                throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+                throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, conflict.message());
         };
     }
 
@@ -252,7 +252,7 @@ class RefundsController {
         AcceptAnswer.Refused answer = key == null
                 ? refused
                 : rejected.record(key, request.paymentId(), request.amountMinor(), request.currency(), refused);
-        return IntakeProblem.of(answer.code(), answer.message());
+        return IntakeProblem.of(answer);
     }
 
     /** Writes the error response. First records a refund request whose body could not be parsed, for example for an amount of 30.5. */
@@ -268,7 +268,7 @@ class RefundsController {
             RefundKey key = parseKey(http.getUserPrincipal().getName(), http.getHeader(IDEMPOTENCY_KEY));
             AcceptAnswer.Refused answer = rejected.record(key, paymentIdIfReadable(http), null, null, malformed);
             if (answer.code() == RefusalCode.OPERATION_KEY_CANCELLED) {
-                ProblemWriter.write(response, IntakeProblem.of(answer.code(), answer.message()));
+                ProblemWriter.write(response, IntakeProblem.of(answer));
                 return;
             }
         }
@@ -326,11 +326,14 @@ class RefundsController {
             case CancelAnswer.CancelledBeforeRequest tombstone -> toCancelResponse(key);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
-                        IntakeProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
+                        IntakeProblem.ALREADY_BEGUN,
+                        "the refund was already sent to " + begun.status().provider()
+                                + ", so it cannot be cancelled. Wait for its outcome, and do not request it again");
             case CancelAnswer.Closed closed ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_CLOSED,
-                        "it is " + closed.status().state().word() + ", and stays so");
+                        "the refund has ended in the state "
+                                + closed.status().state().word() + ", so it cannot be cancelled");
             case CancelAnswer.InProgress busy ->
                 throw new ProblemException(
                         IntakeProblem.IN_PROGRESS,
@@ -379,7 +382,10 @@ class RefundsController {
     }
 
     private static ProblemException notFound(String operationKey) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no refund " + operationKey);
+        return new ProblemException(
+                RequestProblem.NOT_FOUND,
+                "this caller has no refund " + operationKey
+                        + ". The path takes your Idempotency-Key; to find a refund by another id, use GET /v1/refunds with payment_id or provider_refund_id");
     }
 
     /**

@@ -14,7 +14,6 @@ import io.temporal.client.WorkflowUpdateHandle;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -94,11 +93,9 @@ final class AcceptUpdates {
         }
     }
 
-    private static NoAnswerException noAnswer(Exception cause) {
-        String what = cause instanceof TimeoutException
-                ? "no refund worker answered in time"
-                : Objects.requireNonNullElse(cause.getCause(), cause).toString();
-        return new NoAnswerException("no answer through Temporal: " + what, cause);
+    private NoAnswerException noAnswer(Exception cause) {
+        return new NoAnswerException(
+                "no answer through Temporal: " + new ConnectionProblems(client).explain(cause), cause);
     }
 
     // The server reports a closing run in three ways: the run closed before the update began, it closed while the
