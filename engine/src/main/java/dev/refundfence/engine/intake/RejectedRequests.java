@@ -1,5 +1,6 @@
 package dev.refundfence.engine.intake;
 
+import dev.refundfence.engine.db.Inserts;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REJECTED_REQUESTS;
@@ -142,16 +143,25 @@ public final class RejectedRequests {
                 LOG.warn("{}: request {} is rejected, and the list of such requests is full", row.getCode(), key);
                 return TransactionResult.rollBack(rejection);
             }
-            sql.insertInto(REJECTED_REQUESTS)
-                    .set(row)
-                    .set(REJECTED_REQUESTS.FIRST_REJECTED_AT, DatabaseClock.NOW)
-                    .set(REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW)
-                    .onDuplicateKeyUpdate()
-                    .set(row)
-                    .set(REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW)
-                    .execute();
+            insertOrUpdate(sql, row);
             return TransactionResult.commit(rejection);
         });
+    }
+
+    private static void insertOrUpdate(DSLContext sql, RejectedRequestsRecord row) {
+        var insert = sql.insertInto(REJECTED_REQUESTS)
+                .set(row)
+                .set(REJECTED_REQUESTS.FIRST_REJECTED_AT, DatabaseClock.NOW)
+                .set(REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
+        boolean isRepeat = Inserts.orUpdate(sql, insert, REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW) == 2;
+        if (isRepeat) {
+            sql.update(REJECTED_REQUESTS)
+                    .set(row)
+                    .where(
+                            REJECTED_REQUESTS.CALLER.eq(row.getCaller()),
+                            REJECTED_REQUESTS.OPERATION_KEY.eq(row.getOperationKey()))
+                    .execute();
+        }
     }
 
     private static boolean hasRoomFor(DSLContext sql, RejectedRequestsRecord row) {
