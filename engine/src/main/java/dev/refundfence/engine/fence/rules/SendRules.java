@@ -34,7 +34,6 @@ import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -56,11 +55,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure. The facts are read under the payment's lock, so no other transaction can change them before the send is recorded.
  */
 public final class SendRules {
-
-    // Measured HTTP requests, with the read: a payment's second refund takes five at Stripe, and any refund takes
-    // three at a provider that only lists refunds, such as our ledger.
-    private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
-    private static final int REQUESTS_WITH_LIST = 3;
 
     /**
      * The first row that applies stops the call. {@code onAnyCall} rows apply to sends and lookups, and {@code onSend} rows to sends.
@@ -86,7 +80,7 @@ public final class SendRules {
         onPayout(OTHER_MONEY_UNCONFIRMED, SendRules::unconfirmedOutflowNote),
         onPayout(OTHER_MONEY_UNCONFIRMED, SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
         onPayout(OTHER_MONEY_UNCONFIRMED, PayoutFacts::mayOtherRefundBeUnderWay, "another refund of the payment may be under way"),
-        onPayout(EXCEEDS_REFUNDABLE,      SendRules::exceedsRefundable,       "other money has left, and too little of the payment remains"),
+        onPayout(EXCEEDS_REFUNDABLE,      SendRules::exceedsRefundableNote),
         onPayout(POSSIBLE_DUPLICATE,      SendRules::possibleDuplicateNote),
         onSend(LOOK_UP_FIRST,             SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
 
@@ -205,10 +199,9 @@ public final class SendRules {
      * number when the requests are made.
      */
     public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds) {
-        if (contract.capabilities().readsPayment()) {
-            return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
-        }
-        return contract.canReadRefundsOfPayment() ? REQUESTS_WITH_LIST : 1;
+        return contract.capabilities().readsPayment() && !hasEarlierRefunds
+                ? contract.requestsPerSend()
+                : contract.requestsPerLaterSend();
     }
 
     // The conditions of TABLE, in its order. A method named ...Note returns the note, or null if its row does not
@@ -276,8 +269,17 @@ public final class SendRules {
         return facts.books().readState() != PaymentBooks.ReadState.NOT_NEEDED;
     }
 
-    private static boolean exceedsRefundable(PayoutFacts facts) {
-        return facts.books().balance().excess() > 0;
+    private static @Nullable String exceedsRefundableNote(PayoutFacts facts) {
+        PaymentBooks books = facts.books();
+        if (books.exceedsProviderLimit()) {
+            PaymentBooks.ProviderLimit limit = Objects.requireNonNull(books.providerLimit());
+            String provider = Character.toUpperCase(limit.provider().charAt(0))
+                    + limit.provider().substring(1);
+            return provider + " can refund only "
+                    + new Money(limit.minor(), books.captured().currency()) + " of this payment"
+                    + (books.givenBackMinor() > 0 ? ", including what is refunded already" : "");
+        }
+        return books.balance().excess() > 0 ? "other money has left, and too little of the payment remains" : null;
     }
 
     private static @Nullable String possibleDuplicateNote(PayoutFacts facts) {
@@ -353,10 +355,10 @@ public final class SendRules {
                 .isAfter(facts.claim().leaseUntil());
     }
 
+    // A call that began with a read is already under way. However slow the provider is, only the lease limits it.
     private static boolean isClaimTooOld(SendFacts facts) {
-        Duration timeForRead =
-                facts.payout().read() instanceof Described ? contract(facts).exchangeTimeout(1) : Duration.ZERO;
-        return facts.now().isAfter(facts.claim().beginBy().plus(timeForRead));
+        return !(facts.payout().read() instanceof Described)
+                && facts.now().isAfter(facts.claim().beginBy());
     }
 
     private static String capturedDiffersNote(PayoutFacts facts) {
