@@ -1,12 +1,11 @@
 package dev.refundfence.demo;
 
-import java.net.URI;
-import dev.refundfence.client.HttpRefundClient;
 import static dev.refundfence.demo.StarterShop.AMOUNT;
 import static io.temporal.api.enums.v1.WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_COMPLETED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
@@ -15,6 +14,7 @@ import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.client.WorkflowExecutionMetadata;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -129,11 +129,13 @@ class StarterRunsIT {
         assertThat(shop.rejections).containsEntry("not-owed", "payment_unknown");
 
         var caller = shop.stack.caller();
-        new HttpRefundClient(URI.create(shop.stack.applicationUrl()), caller.caller(), caller.secret()).cancel("not-owed");
+        new HttpRefundClient(URI.create(shop.stack.applicationUrl()), caller.caller(), caller.secret())
+                .cancel("not-owed");
         advanceClock(Duration.ofMinutes(2));
 
         assertThat(shop.outcomes).containsEntry("not-owed", Refund.State.CANCELLED);
-        assertThat(count("name = 'not-owed' AND due_at IS NULL AND problem IS NULL")).isOne();
+        assertThat(count("name = 'not-owed' AND due_at IS NULL AND problem IS NULL"))
+                .isOne();
     }
 
     /** Waits for each refund's completed run and for its outcome at the shop, and checks what Stripe has paid. */

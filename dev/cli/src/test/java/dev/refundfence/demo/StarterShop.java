@@ -1,6 +1,5 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.spring.Rejection;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.client.NewPayment;
@@ -16,6 +15,7 @@ import dev.refundfence.services.StackPlan;
 import dev.refundfence.spring.RefundFenceAutoConfiguration;
 import dev.refundfence.spring.RefundListener;
 import dev.refundfence.spring.Refunds;
+import dev.refundfence.spring.Rejection;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;

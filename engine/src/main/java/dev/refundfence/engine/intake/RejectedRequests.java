@@ -1,6 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import dev.refundfence.engine.db.Inserts;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REJECTED_REQUESTS;
@@ -9,6 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.schema.tables.records.RejectedRequestsRecord;

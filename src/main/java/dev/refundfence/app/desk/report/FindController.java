@@ -188,9 +188,10 @@ public class FindController {
         boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
         // An amount does not identify an order, and 12800 can be both an order number and a price. So the operator
         // chooses.
-        String onlyMatch = isOnlyText && next == null && matches.isComplete() && ofAmount.isEmpty() && rejections.isEmpty()
-                ? linkToOnlyMatch(payments, refunds, otherLines, user)
-                : null;
+        String onlyMatch =
+                isOnlyText && next == null && matches.isComplete() && ofAmount.isEmpty() && rejections.isEmpty()
+                        ? linkToOnlyMatch(payments, refunds, otherLines, user)
+                        : null;
         if (onlyMatch != null) {
             return new ModelAndView("redirect:" + onlyMatch);
         }
