@@ -15,6 +15,7 @@ import dev.refundfence.services.StackPlan;
 import dev.refundfence.spring.RefundFenceAutoConfiguration;
 import dev.refundfence.spring.RefundListener;
 import dev.refundfence.spring.Refunds;
+import dev.refundfence.spring.Rejection;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
@@ -53,6 +54,9 @@ final class StarterShop implements AutoCloseable {
     /** What the shop's listener has received, by operation key. */
     final Map<String, Refund.State> outcomes = new ConcurrentHashMap<>();
 
+    /** The code of the latest rejection that the listener has received, by operation key. */
+    final Map<String, String> rejections = new ConcurrentHashMap<>();
+
     private final HikariDataSource pool = new HikariDataSource();
     private AnnotationConfigApplicationContext spring = new AnnotationConfigApplicationContext();
 
@@ -74,7 +78,17 @@ final class StarterShop implements AutoCloseable {
         spring.getEnvironment().getPropertySources().addFirst(new MapPropertySource("shop", all));
         // Wrapped, so that the pool outlives the context.
         DataSource database = new DelegatingDataSource(pool);
-        RefundListener listener = refund -> outcomes.put(refund.key(), refund.state());
+        RefundListener listener = new RefundListener() {
+            @Override
+            public void onOutcome(Refund refund) {
+                outcomes.put(refund.key(), refund.state());
+            }
+
+            @Override
+            public void onRejection(Rejection rejection) {
+                rejections.put(rejection.key(), rejection.code());
+            }
+        };
         spring.registerBean(DataSource.class, () -> database);
         spring.registerBean(PlatformTransactionManager.class, () -> new JdbcTransactionManager(database));
         spring.registerBean(WorkflowClient.class, () -> temporal);
