@@ -22,8 +22,11 @@ public interface RefundListener {
      * Called when Refund Fence rejects a request or the registration of its payment, for example for an unknown payment or a daily limit.
      *
      * <p><b>This is not an outcome, and the refund may still be paid</b>, because the starter keeps retrying. Do not pay the customer
-     * under another key. Alert somebody, register the missing payment, or correct an invalid request under the same key. {@link #onOutcome} follows once it is accepted and
-     * closed, or with {@code CANCELLED} within an hour after its key is cancelled or an operator dismisses it.
+     * under another key. Alert somebody, register the missing payment, or correct an invalid request under the same key.
+     * {@link #onOutcome} follows once it is accepted and closed, or with {@code CANCELLED} within an hour after its key is cancelled or an
+     * operator dismisses it.
+     *
+     * <p>If the payment's registration was rejected, its refunds are not sent until you correct it. Operators cannot see them meanwhile.
      *
      * <p>It is called again only if the code changes, or if a corrected request is rejected too. Outages are not reported. It runs in a
      * transaction, as {@link #onOutcome} does. The default does nothing.

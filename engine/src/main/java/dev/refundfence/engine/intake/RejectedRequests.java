@@ -111,17 +111,17 @@ public final class RejectedRequests {
             @Nullable Long amountMinor,
             @Nullable String currency,
             Refused rejection) {
+        String currencyCode = currency == null ? "" : Money.normalizeCurrency(currency);
         boolean hasAmount = amountMinor != null
                 && amountMinor > 0
                 && amountMinor <= Money.MAX_MINOR
-                && currency != null
-                && Money.isCurrency(currency);
+                && Money.isCurrency(currencyCode);
         var row = new RejectedRequestsRecord();
         row.setCaller(key.caller().value());
         row.setOperationKey(key.operationKey().value());
         row.setPaymentId(paymentId != null && PaymentIds.isValid(paymentId) ? paymentId : null);
         row.setAmountMinor(hasAmount ? amountMinor : null);
-        row.setCurrency(hasAmount ? currency : null);
+        row.setCurrency(hasAmount ? currencyCode : null);
         row.setCode(rejection.code().word());
         row.setMessage(OperatorText.oneLine(rejection.message()));
 
