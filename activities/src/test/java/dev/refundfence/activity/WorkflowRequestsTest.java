@@ -107,7 +107,7 @@ class WorkflowRequestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"USD", "eur"})
+    @ValueSource(strings = {"USD", "euro"})
     void only_an_authenticated_rejection_is_recorded(String currency) {
         var rejected = new RejectedRequests(STORE.transactions);
         RefundRequest wrong = RefundRequest.of("shop", key, payment, 1500, currency);

@@ -62,7 +62,8 @@ class LanguageTest {
         DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 
         assertThat(form.decide("/desk/decide", "").text()).contains("沒有儲存。請選擇處理方式。");
-        DeskClient.Page refused = form.decide("/desk/decide", "paid_another_way", "evidence", "");
+        DeskClient.Page refused =
+                form.send("/desk/decide", "resolution", "paid_another_way", "evidence", "", "reason", "checked");
         assertThat(refused.text()).contains("沒有儲存。請填寫佐證。");
         assertThat(refused.select("span[lang=en]").eachText()).contains("Evidence must not be empty.");
         assertThat(form.decide("/desk/decide", "paid_another_way").text()).contains("您的決定已儲存");

@@ -149,7 +149,7 @@ class ErrorMessagesIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            strpie | pi_1                | EUR | adyen, ledger
+            strpie | pi_1                | EUR | mollie, paypal, stripe
             stripe | cs_test_a1          | EUR | the Checkout Session's payment_intent
             stripe | pi_1_secret_abc     | EUR | the part before _secret_
             mollie | ord_1               | EUR | provider_payment_id must be

@@ -136,7 +136,7 @@ class IntakeTest {
             strings = {
                 "'amount_minor':30.5,'currency':'TWD'",
                 "'currency':'TWD','reason':'Miller'",
-                "'amount_minor':60,'currency':'twd','reason':'Miller'",
+                "'amount_minor':60,'currency':'dollars','reason':'Miller'",
                 "'amount_minor':60,'currency':'TWD','metadata':{'Miller':1}"
             })
     void malformed_request_is_recorded_without_its_text(String fields) {

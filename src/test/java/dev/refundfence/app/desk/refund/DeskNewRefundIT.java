@@ -77,7 +77,7 @@ class DeskNewRefundIT {
     void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
         String payment = "/desk/payment?caller=gallery&id=order-8001";
         assertThat(ann.open(payment).type(AMOUNT, "1,500").press(REFUND).text()).contains("look like 1500.00");
-        assertThat(ann.type(AMOUNT, "150").press(REFUND).text()).contains("more than is left", "Left €120.00");
+        assertThat(ann.type(AMOUNT, "150").press(REFUND).text()).contains("only €120.00 is left", "Left €120.00");
         assertThat(ann.type(AMOUNT, "45,50").press(REFUND).text())
                 .contains("Refund €45.50?", "waits until a second person", "€74.50 of the payment is then left");
         PlaywrightAssertions.assertThat(ann.page.locator("#refund-reason")).isFocused();

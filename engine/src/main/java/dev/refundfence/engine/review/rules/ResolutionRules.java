@@ -94,11 +94,13 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         && details.movedOrRequested(facts.requestedAmount())
                                 .equals(payout.outflow().amount());
             }
-            // Only for a payment's only refund. Otherwise one dashboard refund of 30.00 could close two refunds of 30.00.
+            // Only for a payment's only refund. Otherwise one dashboard refund of 30.00 could close two refunds of
+            // 30.00.
             case ALREADY_PAID ->
                 facts.job() != null
                         && facts.books().refunds().stream()
-                                .allMatch(other -> other.id() == facts.reviewed().id());
+                                .allMatch(
+                                        other -> other.id() == facts.reviewed().id());
             default -> resolution.isAllowedInBulk();
         };
     }
