@@ -10,6 +10,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.engine.schema.tables.ProviderObservations;
 import dev.refundfence.engine.types.ReportSource;
 import java.time.Instant;
@@ -63,16 +64,19 @@ public final class Orphans {
                     SAME_REFUND_REPORTS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                     SAME_REFUND_REPORTS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                     SAME_REFUND_REPORTS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                    // These may name a payment. A dismissed refund must not hide that payment's later chargeback.
+                    SAME_REFUND_REPORTS.STATUS_WORD.isDistinctFrom(WebhookInbox.UNKNOWN_PAYMENT),
+                    SAME_REFUND_REPORTS.STATUS_WORD.isDistinctFrom(WebhookInbox.OTHER_ACCOUNT),
                     IS_OUTSIDE_REFUND_FAILED_WEBHOOK.orNot(isUndismissed(SAME_REFUND_REPORTS))));
 
     private Orphans() {}
 
     /**
-     * A provider's report of a refund that is not ours.
+     * A provider's event that matches none of our refunds or registered payments.
      *
      * @param id its row in {@code provider_observations}
      * @param providerKey the merchant reference that it names; null if none
-     * @param providerRefundId the provider's id that it names; null if none was understood
+     * @param providerRefundId the provider's id of the refund, or of the payment for a dispute or a refunded total; null if none was understood
      * @param outcome what it reports, in our word, such as {@code succeeded}; {@code unknown} if it was not understood
      * @param statusWord the provider's status; null if none
      * @param amountMinor what it says was refunded; null, like {@code currency}, if it does not say

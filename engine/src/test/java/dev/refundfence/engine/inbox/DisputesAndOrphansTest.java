@@ -128,6 +128,24 @@ class DisputesAndOrphansTest {
                 .isEqualTo(disputed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void dismissed_orphan_does_not_hide_a_later_chargeback(boolean isOfOtherAccount) {
+        String payment = UUID.randomUUID().toString();
+        for (Dispute.Status status : List.of(Dispute.Status.OPEN, Dispute.Status.LOST)) {
+            var event = new WebhookMessage.Disputed(new Dispute(payment, List.of(payment), status, null, null));
+            new WebhookInbox(store.transactions)
+                    .store(new Reading(LEDGER, isOfOtherAccount ? event.ofOtherAccount("uk") : event), List.of());
+
+            List<Long> listed = reviews.recentOrphans(10).stream()
+                    .filter(orphan -> payment.equals(orphan.providerRefundId()))
+                    .map(Orphan::id)
+                    .toList();
+            assertThat(listed).as("after the event %s", status).hasSize(1);
+            reviews.dismissOrphans(listed, "ann", "not our payment");
+        }
+    }
+
     private long orphan(String refund, String status) {
         ProviderEvent event = new ProviderEvent(
                 refund + status,
