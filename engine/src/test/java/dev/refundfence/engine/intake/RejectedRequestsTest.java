@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Blocked;
@@ -56,6 +57,13 @@ class RejectedRequestsTest {
         int rows = store.transactions.read(
                 sql -> sql.fetchCount(REJECTED_REQUESTS, REJECTED_REQUESTS.OPERATION_KEY.eq(key)));
         assertThat(rows).isZero();
+    }
+
+    @Test
+    void amount_is_kept_if_its_currency_is_in_lower_case() {
+        rejected.record(request.key(), "order-1", 1_500L, "eur", UNKNOWN);
+
+        assertThat(rejected.search(key)).map(RejectedRequest::amount).containsExactly(new Money(1_500, "EUR"));
     }
 
     @Test

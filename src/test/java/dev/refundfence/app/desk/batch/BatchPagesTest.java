@@ -116,6 +116,20 @@ class BatchPagesTest {
     }
 
     @Test
+    void batch_without_a_name_is_linked_by_its_number() {
+        var file = new BatchUploads.FileInfo(StoreFixture.SHOP, null, "", List.of("payment_id"), ",");
+        List<BatchLine> lines =
+                List.of(new BatchLine.Invalid(2, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
+        long nameless = new BatchUploads(store.transactions)
+                .upload(file, lines.iterator(), payment + "nameless")
+                .batch()
+                .id();
+        check(nameless);
+
+        assertThat(ann.open("/desk/batches").select("table a").eachText()).contains("Batch " + nameless);
+    }
+
+    @Test
     void a_stuck_batch_is_named_on_every_page_until_it_moves() {
         var monitor = desk.context.getBean(StandstillMonitor.class);
         set("changed_at = changed_at - INTERVAL 3 MINUTE");
