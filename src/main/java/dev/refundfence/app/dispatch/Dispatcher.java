@@ -47,8 +47,7 @@ public final class Dispatcher {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     // How long a busy worker may need to claim a refund once it has the workflow task. It must be well below the 8
-    // seconds
-    // after which a worker with a hanging local activity gets a new task.
+    // seconds after which a worker with a hanging local activity gets a new task.
     private static final Duration TIME_TO_CLAIM = Duration.ofSeconds(4);
 
     // A round calls only the database, where every statement has a time-out.

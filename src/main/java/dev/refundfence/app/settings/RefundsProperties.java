@@ -33,7 +33,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     balance at the provider, matches providers' reports that came before their refund was known, and erases personal text whose retention
  *     has ended.
  * @param admissionTimeout How long a refund that the dispatcher has released from its queue waits for a worker to claim it. Then it is
- *     released again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s. Terminated
+ *     released again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task timeout of 10s. Terminated
  *     runs are looked for at this interval too.
  * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes
  *     and the lines of uploaded files (see docs/how-to/retention.md). Give all instances the same value.

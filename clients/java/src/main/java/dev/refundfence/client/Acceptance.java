@@ -27,7 +27,7 @@ public sealed interface Acceptance {
 
     /**
      * The request cannot be accepted as it is. If {@link RefundClient#status} shows the refund as failed, that is its
-     * outcome. Otherwise nothing was stored, so correct the request and send it under the same key. After the code {@code operation_key_cancelled},
+     * outcome. Otherwise no refund was stored, so correct the request and send it under the same key. After the code {@code operation_key_cancelled},
      * stop: the key was cancelled, and is never paid.
      *
      * @param code a stable error code, such as {@code exceeds_refundable} (docs/reference/errors.md)

@@ -309,7 +309,7 @@ final class Delivery {
         outbox.scheduleRetry(claim, problem, true, backoff(claim));
     }
 
-    /** The delay after an outage or an exception, which may be over in a moment. */
+    /** The delay after a problem other than a rejection: one second at first, and at most five minutes. */
     private static Duration retryDelay(Claim claim) {
         return clamp(Duration.ofSeconds(1), claim.waitingFor().dividedBy(4), Duration.ofMinutes(5));
     }

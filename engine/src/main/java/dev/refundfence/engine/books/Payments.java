@@ -108,9 +108,9 @@ public final class Payments implements KnownPayments {
     }
 
     /** See {@link #findOwnId(DSLContext, Caller, String)}. */
-    public @Nullable String findOwnId(Caller caller, String providersId) {
+    public @Nullable String findOwnId(Caller caller, String providerPaymentId) {
         return transactions
-                .read(sql -> Optional.ofNullable(findOwnId(sql, caller, providersId)))
+                .read(sql -> Optional.ofNullable(findOwnId(sql, caller, providerPaymentId)))
                 .orElse(null);
     }
 
@@ -118,12 +118,12 @@ public final class Payments implements KnownPayments {
      * The caller's id of its payment that has this id at the provider, such as order-7 for pi_1 or its charge ch_1. Null unless the caller
      * has exactly one. Only for error messages.
      */
-    public static @Nullable String findOwnId(DSLContext sql, Caller caller, String providersId) {
+    public static @Nullable String findOwnId(DSLContext sql, Caller caller, String providerPaymentId) {
         List<String> ids = new ArrayList<>(sql.select(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID)
                 .from(PAYMENT_ALIASES)
-                .where(PAYMENT_ALIASES.ALIAS.eq(providersId))
+                .where(PAYMENT_ALIASES.ALIAS.eq(providerPaymentId))
                 .fetch(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID));
-        ids.add(providersId);
+        ids.add(providerPaymentId);
         List<String> found = sql.select(DSL.coalesce(PAYMENTS.SECOND_ID, PAYMENTS.PAYMENT_ID))
                 .from(PAYMENTS.forceIndex("ix_payments_find_by_provider_id"))
                 .where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids), PAYMENTS.CALLER.eq(caller.value()))

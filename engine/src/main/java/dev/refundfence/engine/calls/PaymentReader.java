@@ -106,7 +106,7 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
     }
 
     // The read before a send does not remove a limit, because that would cost every ordinary refund a transaction. Any
-    // other read does, such as the one before a request is rejected as too large.
+    // other read that shows no limit does, such as the one before a request is rejected as too large.
     private void storeLimit(PaymentQuery query, Money captured, @Nullable Money limit) {
         if (limit != null && limit.minor() < captured.minor()) {
             inbox.storeProviderLimit(query, limit);

@@ -356,7 +356,7 @@ public record ProviderContract(
      * worker's claim on a refund lasts longer than this, so that a slow provider can finish the call.
      */
     public Duration longestCallTimeout() {
-        Duration read = httpLimits.readTimeout().multipliedBy(requestsPerLaterSend() - 1);
+        Duration read = httpLimits.readTimeout().multipliedBy(requestsPerSendWithEarlierRefunds() - 1);
         return Collections.max(List.of(read.plus(exchangeTimeout(1)), exchangeTimeout(lookup.maxRequests())));
     }
 
@@ -364,7 +364,7 @@ public record ProviderContract(
      * How many HTTP requests a send takes, with the read of its payment, if that payment has earlier refunds. We measured five at Stripe,
      * and three at a provider that only lists refunds, such as our ledger.
      */
-    public int requestsPerLaterSend() {
+    public int requestsPerSendWithEarlierRefunds() {
         if (capabilities.readsPayment()) {
             return 5;
         }

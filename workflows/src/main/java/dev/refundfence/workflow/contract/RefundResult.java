@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id; null if none is known
  * @param code why it did not succeed, as our code or the provider's; null if it succeeded, or if no reason is recorded. For
  *     {@code paid_another_way} it is {@code already_paid}, {@code manual_payout} or {@code dispute_lost}
- * @param refundableMinor what was left of the payment, in minor units, if the request was rejected as {@code exceeds_refundable}; otherwise null
+ * @param refundableMinor what was left of the payment, in minor units, if this run's request was rejected as {@code exceeds_refundable}; otherwise null
  * @param deskUrl the refund's page at the desk, for operators
  */
 @JsonIgnoreProperties(ignoreUnknown = true)

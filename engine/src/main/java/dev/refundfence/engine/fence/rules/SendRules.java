@@ -201,7 +201,7 @@ public final class SendRules {
     public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds) {
         return contract.capabilities().readsPayment() && !hasEarlierRefunds
                 ? contract.requestsPerSend()
-                : contract.requestsPerLaterSend();
+                : contract.requestsPerSendWithEarlierRefunds();
     }
 
     // The conditions of TABLE, in its order. A method named ...Note returns the note, or null if its row does not
