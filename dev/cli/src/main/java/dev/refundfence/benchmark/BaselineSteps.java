@@ -3,20 +3,17 @@ package dev.refundfence.benchmark;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.benchmark.BaselineMain.Refund;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stores, sends and completes a refund in plain JDBC and HTTP, for the benchmark's three baseline designs. The database writes are
+ * Stores, sends and completes a refund in plain JDBC and HTTP, for the benchmark's naive workflows. The database writes are
  * idempotent. A repeated send pays again unless the provider honours its idempotency key. Thread-safe.
  */
 final class BaselineSteps implements NaiveWorkflow.Steps {
-    static final String WHERE_KEY = " WHERE operation_key = ?";
-
-    final HikariDataSource pool = new HikariDataSource();
+    private final HikariDataSource pool = new HikariDataSource();
     private final BenchHttp http =
             new BenchHttp(BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.READ_TIMEOUT);
     private final String providerUrl = BaselineMain.environmentVariable("REFUNDS_PROVIDERS_LEDGER_BASE_URL");
@@ -33,16 +30,16 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
         pool.addDataSourceProperty("useServerPrepStmts", "true");
         pool.addDataSourceProperty("cachePrepStmts", "true");
         pool.addDataSourceProperty("openTelemetry", "DISABLED");
-        executeAndCommit("""
+        createTable("""
                 CREATE TABLE IF NOT EXISTS payments (
                     payment_id VARCHAR(128) PRIMARY KEY, caller VARCHAR(64), provider VARCHAR(32), provider_account VARCHAR(128),
                     provider_payment_id VARCHAR(255), currency CHAR(3), captured_minor BIGINT, created_at DATETIME(6),
                     reserved_minor BIGINT DEFAULT 0, refunded_minor BIGINT DEFAULT 0,
                     CHECK (reserved_minor + refunded_minor <= captured_minor))""");
-        executeAndCommit("""
+        createTable("""
                 CREATE TABLE IF NOT EXISTS refund_jobs (
                     operation_key VARCHAR(128) PRIMARY KEY, caller VARCHAR(64), payment_id VARCHAR(128), amount_minor BIGINT,
-                    state VARCHAR(16) DEFAULT 'ready', attempt BIGINT DEFAULT 0, called_at DATETIME(6), receipt TEXT,
+                    state VARCHAR(16) DEFAULT 'ready', receipt TEXT,
                     INDEX by_state (caller, state))""");
     }
 
@@ -71,18 +68,10 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
         return http.postExpectingCreated(providerUrl + FakeLedger.SEND_PATH, refund.key(), body.toString());
     }
 
-    String fetchReceiptFromLedger(Refund refund) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.get(providerUrl + FakeLedger.LOOK_UP_PATH + refund.key());
-        if (answer.statusCode() != 200) {
-            throw new IOException("a call was begun, but the provider does not know " + refund.key());
-        }
-        return answer.body();
-    }
-
     @Override
     public void complete(Refund refund, String receipt) throws SQLException {
         String close =
-                "UPDATE refund_jobs SET state = 'succeeded', receipt = ?" + WHERE_KEY + " AND state <> 'succeeded'";
+                "UPDATE refund_jobs SET state = 'succeeded', receipt = ? WHERE operation_key = ? AND state <> 'succeeded'";
         String moveToRefunded =
                 "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
                         + " WHERE payment_id = ?";
@@ -94,12 +83,10 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
         }
     }
 
-    /** Runs one statement in its own transaction, and returns whether it matched exactly one row. */
-    boolean executeAndCommit(String sql, Object... values) throws SQLException {
-        try (Connection connection = pool.getConnection()) {
-            boolean found = updateOneRow(connection, sql, values);
-            connection.commit();
-            return found;
+    private void createTable(String sql) throws SQLException {
+        try (Connection connection = pool.getConnection();
+                PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.execute();
         }
     }
 

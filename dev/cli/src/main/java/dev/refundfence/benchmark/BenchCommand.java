@@ -20,7 +20,7 @@ import picocli.CommandLine.ScopeType;
         sortOptions = false,
         showDefaultValues = true,
         usageHelpWidth = 120,
-        description = "Measures the product against three simpler designs; docs/explanation/benchmark.md says how.",
+        description = "Measures the product against two naive workflows; docs/explanation/benchmark.md says how.",
         footer = {
             "%nTo profile (a killed JVM writes no recording):",
             "  ./refunds bench --only product --skip crash --product-jvm=-XX:StartFlightRecording=filename=product.jfr"
@@ -57,8 +57,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--default-compilers",
-            scope = ScopeType.INHERIT,
-            description = "Leave the JIT compilers as they are in production.")
+            description = "Leave the JIT compilers as they are in production, which 'day' always does.")
     boolean defaultCompilers;
 
     @Option(

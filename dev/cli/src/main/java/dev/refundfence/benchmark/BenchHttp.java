@@ -81,14 +81,6 @@ final class BenchHttp {
             request.header("Idempotency-Key", key);
         }
         signer.sign(Signable.of(method, address, body, key)).forEach(request::header);
-        return send(request);
-    }
-
-    HttpResponse<String> get(String url) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(url)));
-    }
-
-    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         return client.send(request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
     }
 

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * throughput and latency in rounds, and finally kills them to count the refunds that they pay twice.
  */
 final class Benchmark {
-    /** Refund Fence's rate limit for incoming requests and for provider calls, set so high that the benchmark never reaches it. */
+    /** Refund Fence's rate limit for provider calls, set so high that the benchmark never reaches it. */
     private static final int RATE_LIMIT = 1000;
 
     // The contenders count as idle when together they use less than a fifth of one core.
@@ -45,7 +45,8 @@ final class Benchmark {
     Report run() throws Exception {
         List<Design> designs = options.designs.stream().sorted().toList();
         for (Design design : designs) {
-            generators.add(new LoadGenerator(new Contender(design, servers, contenderEnvironment()), servers));
+            generators.add(new LoadGenerator(
+                    new Contender(design, servers, contenderEnvironment(), options.defaultCompilers), servers));
         }
         for (LoadGenerator load : generators) {
             load.contender.worker.awaitReady();
@@ -83,8 +84,6 @@ final class Benchmark {
     /** The contenders' environment variables: the fake ledger as their provider, and limits that they do not reach. */
     private Map<String, String> contenderEnvironment() {
         return Map.of(
-                "REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND",
-                "" + RATE_LIMIT,
                 "REFUNDS_PROVIDERS_LEDGER_BASE_URL",
                 BenchHttp.url(servers.providerPort),
                 "REFUNDS_PROVIDERS_LEDGER_SECRET",
@@ -153,8 +152,7 @@ final class Benchmark {
         figures.put(Metric.THROUGHPUT, done.size() / seconds);
         figures.put(Metric.REFUNDS_PER_ROUND, (double) done.size());
         figures.put(Metric.IDLE_CONTENDERS_CPU, 100 * othersMillis / (1000 * seconds));
-        load.contender.temporal.ifPresent(
-                server -> figures.putAll(server.sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE)));
+        figures.putAll(load.contender.temporal.sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE));
         servers.progress.say(String.format(
                 Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;
@@ -163,7 +161,7 @@ final class Benchmark {
     private Map<Metric, Double> readCounters(Contender contender) throws IOException {
         double worker = contender.workerCpuMillis();
         double database = Cpu.millis(servers.mysqlProcess);
-        double temporal = contender.temporalCpuMillis();
+        double temporal = contender.temporal.cpuMillis();
         return Map.of(
                 Metric.TOTAL_CPU,
                 worker + database + temporal,
@@ -187,7 +185,7 @@ final class Benchmark {
         return generators.stream()
                 .map(load -> load.contender)
                 .filter(which)
-                .mapToDouble(contender -> contender.workerCpuMillis() + contender.temporalCpuMillis())
+                .mapToDouble(contender -> contender.workerCpuMillis() + contender.temporal.cpuMillis())
                 .sum();
     }
 

@@ -1,19 +1,23 @@
 package dev.refundfence.benchmark;
 
+import dev.refundfence.benchmark.NaiveWorkflow.RefundFlow;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Jars;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundWorkflow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A running refund processor that the benchmark measures: one {@link Design} with its JVM, database schema and Temporal server. */
 final class Contender {
+    private static final long REFUND_MINOR = 1500;
+
     private static final List<String> JVM_OPTIONS = List.of(
             // The heap starts at its maximum (the -Xmx that the class Instance passes), so it never grows during a
             // measurement.
@@ -32,27 +36,23 @@ final class Contender {
             "-XX:ReservedCodeCacheSize=240m");
 
     final Design design;
-    final Optional<ContenderTemporal> temporal;
+    final ContenderTemporal temporal;
     final Instance worker;
-
-    private final BenchHttp http;
 
     /**
      * Starts the contender, without waiting until it is ready.
      *
      * @param settings Refund Fence's environment variables (docs/reference/settings.md) for its provider and its
      *     callers. The other designs read their addresses from the same variables.
+     * @param defaultCompilers whether the JVM compiles as in production, and not with its quick compiler only
      */
-    Contender(Design design, SharedServers servers, Map<String, String> settings) {
+    Contender(Design design, SharedServers servers, Map<String, String> settings, boolean defaultCompilers) {
         this.design = design;
-        http = servers.http;
         BenchCommand options = servers.options;
-        temporal = design == Design.BARE
-                ? Optional.empty()
-                : Optional.of(new ContenderTemporal(
-                        servers.progress, SharedServers.LOG_FOLDER.resolve("" + design), options.productionServer));
+        temporal = new ContenderTemporal(
+                servers.progress, SharedServers.LOG_FOLDER.resolve("" + design), options.productionServer);
         List<String> javaArguments = new ArrayList<>(JVM_OPTIONS);
-        javaArguments.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER_OPTIONS);
+        javaArguments.addAll(defaultCompilers ? List.of() : QUICK_COMPILER_OPTIONS);
         if (design == Design.PRODUCT) {
             javaArguments.addAll(options.productJvmOptions);
             javaArguments.addAll(List.of("-jar", "" + Jars.unpack(options.productJar, servers.folder), "serve"));
@@ -64,8 +64,7 @@ final class Contender {
         Map<String, String> environment = new HashMap<>(settings);
         environment.put("SERVER_ADDRESS", "127.0.0.1");
         environment.put("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
-        environment.put(
-                "TEMPORAL_ADDRESS", temporal.map(server -> server.address).orElse(""));
+        environment.put("TEMPORAL_ADDRESS", temporal.address);
         environment.put("REFUNDS_DB_URL", schema.url().replace(servers.mysql.hostAndPort(), servers.databaseAddress));
         // Each contender logs in as the schema's owner, so that it can create its tables when it starts.
         environment.put("REFUNDS_DB_USER", schema.migrationUser());
@@ -73,7 +72,7 @@ final class Contender {
         environment.put("REFUNDS_CALLERS_SHOP_SECRETS_0", servers.secret);
         environment.put("REFUNDS_WORKFLOW_AUTHENTICATION", "namespace");
         int port = Ports.reserveFree();
-        int healthPort = design == Design.PRODUCT ? Ports.reserveFree() : port;
+        int healthPort = Ports.reserveFree();
         environment.put("SERVER_PORT", "" + port);
         environment.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
         Path log = SharedServers.LOG_FOLDER.resolve(design + "/worker.log");
@@ -83,10 +82,14 @@ final class Contender {
         worker.launch();
     }
 
-    /** Requests a refund of 15.00 EUR, and returns when it is accepted. {@code key} is also the id of its payment. */
-    void requestRefund(String key) throws IOException, InterruptedException {
-        String body = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
-        http.postExpectingCreated(worker.url() + "/v1/refunds", key, body);
+    /** Starts the workflow of a refund of 15.00 EUR. {@code key} is also the id of its payment. */
+    void requestRefund(String key) {
+        if (design == Design.PRODUCT) {
+            temporal.startWorkflow(
+                    RefundWorkflow.class, key, RefundRequest.of(BenchHttp.CALLER, key, key, REFUND_MINOR, "EUR"));
+        } else {
+            temporal.startWorkflow(RefundFlow.class, key, new BaselineMain.Refund(key, key, REFUND_MINOR));
+        }
     }
 
     double workerCpuMillis() {
@@ -95,9 +98,5 @@ final class Contender {
 
     double compilerCpuMillis() throws IOException {
         return Cpu.compilerMillis(worker.process().orElseThrow().pid());
-    }
-
-    double temporalCpuMillis() {
-        return temporal.map(ContenderTemporal::cpuMillis).orElse(0.0);
     }
 }

@@ -5,8 +5,10 @@ import dev.refundfence.services.ServiceMissingException;
 import dev.refundfence.services.TemporalCluster;
 import dev.refundfence.services.TemporalOptions;
 import dev.refundfence.services.TemporalServer;
+import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.nio.file.Path;
@@ -50,7 +52,16 @@ final class ContenderTemporal {
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).build()));
     }
 
-    static String workflowId(String key) {
+    /** Starts a refund's workflow as an order service would, and returns without waiting for its result. */
+    void startWorkflow(Class<?> type, String key, Object input) {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setTaskQueue(TaskQueues.REFUNDS)
+                .setWorkflowId(workflowId(key))
+                .build();
+        client.newUntypedWorkflowStub(type.getSimpleName(), options).start(input);
+    }
+
+    private static String workflowId(String key) {
         return "refund/" + BenchHttp.CALLER + "/" + key;
     }
 

@@ -25,8 +25,8 @@ final class DayCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "Requests a second for each endpoint. Stripe's 25 need more than two cores.")
-    int endpointLimit = 6;
+            description = "Requests a second for each endpoint. The default is Stripe's limit.")
+    int endpointLimit = 25;
 
     @Option(
             names = "--seconds",

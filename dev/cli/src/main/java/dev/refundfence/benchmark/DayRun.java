@@ -3,6 +3,9 @@ package dev.refundfence.benchmark;
 import com.sun.management.OperatingSystemMXBean;
 import dev.refundfence.benchmark.DayReport.Period;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.workflow.contract.PaymentRequest;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundWorkflow;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -50,7 +53,7 @@ final class DayRun {
         this.endpointLimit = endpointLimit;
         stripe = new LimitedStripe(endpointLimit);
         // A refund takes a read and a send, at two endpoints. So this rate uses all that the account allows.
-        refundFence = new Contender(Design.PRODUCT, servers, stripe.settings(2 * endpointLimit));
+        refundFence = new Contender(Design.PRODUCT, servers, stripe.settings(2 * endpointLimit), true);
         stripe.connect(refundFence.worker.url());
         refundFence.worker.awaitReady();
         batchesUrl = refundFence.worker.url() + "/v1/batches";
@@ -179,16 +182,15 @@ final class DayRun {
         return stripe.paidAtNanoTime().keySet().containsAll(singleRequestedAtNanoTime.keySet());
     }
 
-    /** Requests the refund of a payment that has nothing to do with the export, and returns that payment. */
-    private String requestSingleRefund() throws Exception {
+    /** Starts the workflow that refunds a payment that has nothing to do with the export, and returns that payment. */
+    private String requestSingleRefund() {
         String payment = DayReport.SINGLE_PREFIX + singleCount.incrementAndGet();
         capture(payment);
-        String json = """
-                {"amount_minor":%2$s,"currency":"EUR",\
-                "payment":{"provider":"stripe","provider_payment_id":"%1$s","captured_minor":%2$s,"currency":"EUR"}}\
-                """.formatted(payment, BenchDatabase.CAPTURED_MINOR);
+        long amountMinor = BenchDatabase.CAPTURED_MINOR;
+        RefundRequest request = RefundRequest.of(BenchHttp.CALLER, payment, payment, amountMinor, "EUR")
+                .withPayment(PaymentRequest.of("stripe", payment, amountMinor, "EUR"));
         singleRequestedAtNanoTime.put(payment, System.nanoTime());
-        servers.http.call("POST", refundFence.worker.url() + "/v1/refunds", payment, BenchHttp.JSON_TYPE, json);
+        refundFence.temporal.startWorkflow(RefundWorkflow.class, payment, request);
         return payment;
     }
 

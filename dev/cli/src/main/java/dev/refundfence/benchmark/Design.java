@@ -8,9 +8,7 @@ enum Design {
     /** A Temporal workflow of three activities with default retries; see {@link NaiveWorkflow}. */
     NAIVE("naive workflow"),
     /** The same workflow as {@link #NAIVE}, with local activities. */
-    LOCAL("naive, local activities"),
-    /** A thread for each refund, without Temporal; see {@link BareLoop}. */
-    BARE("bare loop");
+    LOCAL("naive, local activities");
 
     final String title;
 

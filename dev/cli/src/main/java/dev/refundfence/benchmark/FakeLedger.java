@@ -19,11 +19,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FakeLedger {
     static final String SEND_PATH = "/ledger/v1/refunds";
-    static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
 
     /** How long each measured design waits for this provider's reply. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(9);
 
+    private static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
     private static final String DEBITS_PATH = "/ledger/v1/debits/";
     private static final Duration REPLY_DELAY = Duration.ofMillis(20);
 

@@ -121,10 +121,7 @@ final class LoadGenerator {
         Wait.until(
                 "all workflows of " + design + " are completed",
                 100,
-                () -> contender
-                        .temporal
-                        .map(server -> server.listsAsCompleted(requestCount))
-                        .orElse(true));
+                () -> contender.temporal.listsAsCompleted(requestCount));
     }
 
     void requireNoDuplicates() {

@@ -1,11 +1,11 @@
 package dev.refundfence.benchmark;
 
 import dev.refundfence.benchmark.BaselineMain.Refund;
+import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.LocalActivityOptions;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowOptions;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerOptions;
@@ -21,7 +21,6 @@ import java.time.Duration;
  * stops a retried or stalled activity from sending the refund again.
  */
 public final class NaiveWorkflow {
-    private static final String QUEUE = "refunds";
     private static final Duration ACTIVITY_TIMEOUT = FakeLedger.READ_TIMEOUT.plusSeconds(1);
 
     // High enough that no task waits for a Temporal poller or execution slot, as it would with the default of five
@@ -56,7 +55,7 @@ public final class NaiveWorkflow {
                     : Workflow.newActivityStub(
                             Steps.class,
                             ActivityOptions.newBuilder()
-                                    .setTaskQueue(QUEUE)
+                                    .setTaskQueue(TaskQueues.REFUNDS)
                                     .setStartToCloseTimeout(ACTIVITY_TIMEOUT)
                                     .build());
             steps.store(refund);
@@ -67,15 +66,12 @@ public final class NaiveWorkflow {
 
     private NaiveWorkflow() {}
 
-    /**
-     * Starts a Temporal worker, and returns the intake that starts a workflow for each refund. With {@code local} all activities are local,
-     * and workflows start eagerly.
-     */
-    static BaselineMain.Intake startWorker(Steps steps, boolean local) {
+    /** Starts a Temporal worker. With {@code local}, all activities are local. */
+    static void startWorker(Steps steps, boolean local) {
         WorkflowClient client = ContenderTemporal.connect(BaselineMain.environmentVariable("TEMPORAL_ADDRESS"));
         WorkerFactory factory = WorkerFactory.newInstance(client);
         Worker worker = factory.newWorker(
-                QUEUE,
+                TaskQueues.REFUNDS,
                 WorkerOptions.newBuilder()
                         .setMaxConcurrentWorkflowTaskPollers(POLLERS)
                         .setMaxConcurrentActivityTaskPollers(POLLERS)
@@ -89,14 +85,5 @@ public final class NaiveWorkflow {
         worker.registerWorkflowImplementationFactory(RefundFlow.class, () -> new RefundFlowImpl(local));
         worker.registerActivitiesImplementations(steps);
         factory.start();
-        return refund -> {
-            WorkflowOptions options = WorkflowOptions.newBuilder()
-                    .setTaskQueue(QUEUE)
-                    .setWorkflowId(ContenderTemporal.workflowId(refund.key()))
-                    .setDisableEagerExecution(!local)
-                    .build();
-            client.newUntypedWorkflowStub(RefundFlow.class.getSimpleName(), options)
-                    .start(refund);
-        };
     }
 }
