@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence;
 
+import org.jooq.Record;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -79,7 +80,7 @@ public final class FencedCalls {
      */
     public @Nullable PreparedRead prepareRead(Fence fence) {
         return transactions.read(sql -> {
-            var rows = sql.select(REFUND_JOBS, PAYMENTS)
+            Record row = sql.select(REFUND_JOBS.fields()).select(PAYMENTS.fields())
                     .from(REFUND_JOBS)
                     .join(PAYMENTS)
                     .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
@@ -87,14 +88,16 @@ public final class FencedCalls {
                             REFUND_JOBS.ID.eq(fence.jobId()),
                             REFUND_JOBS.CLAIM_ID.eq(fence.claimId().toString()))
                     .fetchOne();
-            ProviderContract contract = rows == null ? null : contractIfAccountConfigured(rows.value1());
-            if (rows == null || contract == null || !contract.canReadRefundsOfPayment()) {
+            if (row == null) {
                 return null;
             }
-
-            PaymentsRecord payment = rows.value2();
-            return new PreparedRead(
-                    SendFactsReader.paymentQuery(sql, rows.value1(), payment), payment.getReadVersion());
+            RefundJobsRecord refund = row.into(REFUND_JOBS);
+            ProviderContract contract = contractIfAccountConfigured(refund);
+            if (contract == null || !contract.canReadRefundsOfPayment()) {
+                return null;
+            }
+            PaymentsRecord payment = row.into(PAYMENTS);
+            return new PreparedRead(SendFactsReader.paymentQuery(sql, refund, payment), payment.getReadVersion());
         });
     }
 
