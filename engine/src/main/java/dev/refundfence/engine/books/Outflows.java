@@ -157,19 +157,21 @@ public final class Outflows {
     public static void applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
         Money total = hint.refunded();
+        if (total != null && total.minor() == 0) {
+            PaymentReads.requestAndStopSends(locked);
+            return;
+        }
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
-            if (ignoreTotalIfAlreadyAccountedFor(locked, total.minor())) {
+            if (payment.getPlain() && payment.getReservedMinor() == 0 && total.minor() == payment.getRefundedMinor()) {
                 return;
             }
-            unexplained = new Money(
-                    Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
-        }
-        // Our records cover the provider's total, but a refund may have come back: the total is then lower than ours,
-        // or a new refund has made up the difference. Only the provider's list of refunds can tell.
-        if (total != null && unexplained != null && unexplained.minor() == 0) {
-            PaymentReads.requestForTotal(locked, total.minor());
-            return;
+            PaymentBooks books = locked.books();
+            unexplained = new Money(Math.min(books.unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
+            if (unexplained.minor() == 0) {
+                applyCoveredTotal(locked, books, total.minor());
+                return;
+            }
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
         recordUnexplainedOutflow(
@@ -203,26 +205,19 @@ public final class Outflows {
     }
 
     /**
-     * Whether a refunded total only repeats refunds that the provider has confirmed. For example, 500 refunds of one payment cause 500
-     * webhooks, most with an outdated total. An outdated total schedules a background read, but must not stop the payment's other sends.
+     * Our records cover the provider's total, but a refund may have come back: the total is then lower than ours, or a new refund has made
+     * up the difference. Only the provider's list of refunds can tell.
      */
-    private static boolean ignoreTotalIfAlreadyAccountedFor(LockedPayment locked, long totalMinor) {
-        PaymentsRecord payment = locked.row;
-        if (totalMinor == 0) {
-            return false;
-        }
-        if (payment.getPlain() && payment.getReservedMinor() == 0 && totalMinor == payment.getRefundedMinor()) {
-            return true;
-        }
-        PaymentBooks books = locked.books();
+    private static void applyCoveredTotal(LockedPayment payment, PaymentBooks books, long totalMinor) {
         if (totalMinor == books.confirmedRefundedMinor() && !books.mayRefundedTotalChange()) {
-            return true;
+            return;
         }
-        boolean isOutdated = books.isPlain() && totalMinor <= books.confirmedRefundedMinor();
-        if (isOutdated) {
-            PaymentReads.scheduleInBackground(locked);
+        // 500 refunds of one payment cause 500 webhooks, most with an outdated total. Those must not stop the other sends.
+        if (books.isPlain() && totalMinor <= books.confirmedRefundedMinor()) {
+            PaymentReads.scheduleInBackground(payment);
+        } else {
+            PaymentReads.requestForTotal(payment, books, totalMinor);
         }
-        return isOutdated;
     }
 
     /**

@@ -55,18 +55,19 @@ public final class PaymentReads {
     }
 
     /**
-     * As {@link #requestAndStopSends}, for a webhook's refunded total. Example: we are sending the payment's first 30.00, and the webhook
-     * with the total of 30.00 overtakes the reply. That reply will explain the total, and a read would cost four requests at Stripe. So the
-     * read is due only when the sender's lease ends, and {@link #afterClaimEnded} decides about it before that.
+     * As {@link #requestAndStopSends}, for a webhook's refunded total. Example: we are sending the payment's only open refund of 30.00, and
+     * the webhook with the total of 30.00 overtakes the response. That response will explain the total, and there is no other send to stop.
+     * So the read is due only when the sender's lease ends, and {@link #afterClaimEnded} decides about it before that.
      */
-    static void requestForTotal(LockedPayment payment, long totalMinor) {
-        boolean isOnlyReason = payment.row.getReadDueAt() == null
-                && readRequestState(payment.sql, payment.row) == PaymentBooks.ReadState.NOT_NEEDED;
-        Instant leaseUntil = isOnlyReason
-                ? leaseOfRunningSend(payment, totalMinor - payment.books().confirmedRefundedMinor())
-                : null;
-        requestAndStopSends(payment);
-        if (leaseUntil != null) {
+    static void requestForTotal(LockedPayment payment, PaymentBooks books, long totalMinor) {
+        long unconfirmedMinor = totalMinor - books.confirmedRefundedMinor();
+        boolean mayBeOnlyOurSend = payment.row.getReadDueAt() == null
+                && books.readState() == PaymentBooks.ReadState.NOT_NEEDED
+                && unconfirmedMinor == payment.row.getReservedMinor();
+        Instant leaseUntil = mayBeOnlyOurSend ? leaseOfRunningSend(payment, unconfirmedMinor) : null;
+        if (leaseUntil == null) {
+            requestAndStopSends(payment);
+        } else {
             payment.row.setReadDueAt(leaseUntil);
         }
     }
@@ -74,8 +75,9 @@ public final class PaymentReads {
     private static @Nullable Instant leaseOfRunningSend(LockedPayment payment, long amountMinor) {
         return payment.sql
                 .select(REFUND_JOBS.LEASE_UNTIL)
-                .from(REFUND_JOBS)
-                .where(PaymentTables.refundsOf(payment.row), REFUND_JOBS.AMOUNT_MINOR.eq(amountMinor))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(PaymentTables.refundsOf(payment.row), REFUND_JOBS.SUMMED.eq(false))
+                .and(REFUND_JOBS.AMOUNT_MINOR.eq(amountMinor))
                 .and(REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
                 .and(REFUND_JOBS.LEASE_UNTIL.gt(payment.lockedAt))
@@ -85,17 +87,16 @@ public final class PaymentReads {
 
     /**
      * Drops the read that has {@linkplain #requestForTotal waited for this claim} if its refund has succeeded and nothing else is unsettled,
-     * and otherwise makes it due. Any other reason for a read has changed the due time, and that read stays.
+     * and otherwise requests it. Any other reason for a read has changed the due time, and that read stays.
      */
     public static void afterClaimEnded(LockedPayment payment, Instant leaseUntil, boolean hasSucceeded) {
         if (!leaseUntil.equals(payment.row.getReadDueAt())) {
             return;
         }
-        if (hasSucceeded && !payment.allBooks().mayRefundedTotalChange()) {
+        if (hasSucceeded && !payment.books().mayRefundedTotalChange()) {
             payment.row.setReadDueAt(null);
-            endRequestAndResumeSends(payment);
         } else {
-            scheduleInBackground(payment);
+            requestAndStopSends(payment);
         }
     }
 

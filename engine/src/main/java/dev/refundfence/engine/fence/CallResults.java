@@ -107,6 +107,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         boolean late = !result.fence().equals(refund.currentFence());
         if (result.reply() != null) {
+            refund.reloadClaims();
             storeAndApplyReply(refund, result, result.reply(), late);
         }
         // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be

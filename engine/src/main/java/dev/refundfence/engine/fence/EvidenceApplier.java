@@ -53,7 +53,7 @@ public final class EvidenceApplier {
         if (!canAffectOutcome(refund, observation)) {
             return;
         }
-        refund.markUnread(observation.id());
+        refund.markUnread(observation);
         if (refund.currentFence() != null) {
             // A worker has claimed the refund, and will evaluate the observation when it writes its result.
             return;

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import java.util.Map;
+import java.util.HashMap;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -132,7 +134,7 @@ public final class LockedRefund {
             ProviderOutcome outcome,
             Reply reply) {
         long id = ObservationLog.append(sql, origin, dedupKey, about, outcome, reply);
-        reloadCallsAndEvidence();
+        reloadEvidence();
         return id;
     }
 
@@ -143,18 +145,20 @@ public final class LockedRefund {
                 .set(OBSERVATION_MATCHES.JOB_ID, row.getId())
                 .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
                 .execute();
-        reloadCallsAndEvidence();
+        reloadEvidence();
         return history.observation(id);
     }
 
     /** Flags a new observation for the worker that next writes a result. */
-    void markUnread(long observationId) {
+    void markUnread(Observation observation) {
         sql.insertInto(UNREAD_EVIDENCE)
                 .set(UNREAD_EVIDENCE.JOB_ID, row.getId())
-                .set(UNREAD_EVIDENCE.OBSERVATION_ID, observationId)
+                .set(UNREAD_EVIDENCE.OBSERVATION_ID, observation.id())
                 .set(UNREAD_EVIDENCE.SINCE, now())
                 .execute();
-        reloadCallsAndEvidence();
+        Map<Observation, Instant> unread = new HashMap<>(history.unread());
+        unread.put(observation, now());
+        history = history.withUnread(unread);
     }
 
     void markAllEvidenceRead() {
@@ -162,12 +166,17 @@ public final class LockedRefund {
             sql.deleteFrom(UNREAD_EVIDENCE)
                     .where(UNREAD_EVIDENCE.JOB_ID.eq(row.getId()))
                     .execute();
-            reloadCallsAndEvidence();
+            history = history.withUnread(Map.of());
         }
     }
 
-    private void reloadCallsAndEvidence() {
-        history = history.with(RefundHistoryReader.claims(sql, row), RefundHistoryReader.evidence(sql, row));
+    private void reloadEvidence() {
+        history = history.with(history.claims(), RefundHistoryReader.evidence(sql, row));
+    }
+
+    /** Call it after writing to {@code refund_attempts}, if this transaction still decides from the history. */
+    void reloadClaims() {
+        history = history.with(RefundHistoryReader.claims(sql, row), history.evidence());
     }
 
     /** The facts that the rules decide on, including this transaction's changes to the row. */

@@ -77,6 +77,10 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
         return new RefundHistory(row, now, pauses, newClaims, newEvidence);
     }
 
+    RefundHistory withUnread(Map<Observation, Instant> unread) {
+        return with(claims, new Evidence(evidence.all(), evidence.ofEarlierKeys(), Map.copyOf(unread)));
+    }
+
     /** A copy of the stored row. */
     @Override
     public RefundJobsRecord row() {
