@@ -17,13 +17,15 @@ import org.springframework.stereotype.Component;
 @Component
 final class BatchThreads implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);
-    private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration BATCH_LEASE = Duration.ofSeconds(5);
     private static final Duration COUNT_LIMIT = Duration.ofMinutes(30);
 
     // Counting 100,000 lines takes seconds, so it may use only a twentieth of the time.
     private static final int PAUSES_PER_COUNT = 19;
 
+    private final Transactions transactions;
     private final BatchRunner runner;
     private final PollingTask checks;
     private final PollingTask runs;
@@ -33,6 +35,7 @@ final class BatchThreads implements SmartLifecycle {
     private volatile boolean isRunning;
 
     BatchThreads(Transactions transactions, RefundIntake intake, BatchProviders providers, TaskWatch watch) {
+        this.transactions = transactions;
         this.runner = new BatchRunner(transactions, intake, providers, BATCH_LEASE);
         this.checks = new PollingTask("batch-check", TaskWatch.USUAL_LIMIT, watch);
         this.runs = new PollingTask("batch-run", TaskWatch.USUAL_LIMIT, watch);
@@ -41,10 +44,15 @@ final class BatchThreads implements SmartLifecycle {
 
     @Override
     public void start() {
-        checks.start(IDLE_PAUSE, () -> tryStep(runner::checkUploadedBatches));
-        runs.start(IDLE_PAUSE, () -> tryStep(runner::advanceStartedBatches));
-        counts.start(IDLE_PAUSE, this::countIfDue);
+        startPolling(checks, () -> tryStep(runner::checkUploadedBatches));
+        startPolling(runs, () -> tryStep(runner::advanceStartedBatches));
+        startPolling(counts, this::countIfDue);
         isRunning = true;
+    }
+
+    private void startPolling(PollingTask task, BooleanSupplier step) {
+        var idlePolling = new IdlePolling(IDLE_POLL_INTERVAL, transactions::commitCount, System::nanoTime);
+        task.start(POLL_INTERVAL, () -> idlePolling.tryToPoll() && step.getAsBoolean());
     }
 
     private boolean countIfDue() {

@@ -1,5 +1,6 @@
 package dev.refundfence.app.dispatch;
 
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.calls.OutflowCalls;
@@ -44,6 +45,7 @@ public final class Dispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     // How long a busy worker may need to claim a refund once it has the workflow task. It must be well below the 8
@@ -60,12 +62,14 @@ public final class Dispatcher {
     private final WorkflowClient client;
     private final TaskWatch watch;
     private final PollingTask rounds;
+    private final IdlePolling idlePolling;
     // The executor has no limit of its own, because Admissions limits how much work is admitted at once.
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("dispatch-", 0).factory());
     private volatile long pausedUntilNanos = System.nanoTime();
 
     public Dispatcher(
+            Transactions transactions,
             Admissions admissions,
             PermitBalances permitBalances,
             OutflowCalls outflowCalls,
@@ -79,12 +83,15 @@ public final class Dispatcher {
         this.client = client;
         this.watch = watch;
         this.rounds = new PollingTask("dispatcher", ROUND_LIMIT, watch);
+        this.idlePolling = new IdlePolling(IDLE_POLL_INTERVAL, transactions::commitCount, System::nanoTime);
     }
 
-    /** Starts the thread that picks up due refunds and look-ups ten times a second. Call it once. */
+    /** Starts the thread that picks up due refunds and lookups: ten times a second, or twice while idle. Call it once. */
     public void start() {
         rounds.start(POLL_INTERVAL, () -> {
-            dispatchDueWork();
+            if (idlePolling.tryToPoll() || admissions.hadDueWork()) {
+                dispatchDueWork();
+            }
             return false;
         });
     }

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.db;
 
+import java.util.concurrent.atomic.AtomicLong;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -52,6 +53,7 @@ public final class Transactions extends TransactionRunner {
     private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
     private final Consumer<MetricEvent> listener;
     private final RecentCommits recentCommits = new RecentCommits();
+    private final AtomicLong commitCount = new AtomicLong();
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
     private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
@@ -89,6 +91,11 @@ public final class Transactions extends TransactionRunner {
     /** This process's latest commits, remembered in order to notice when a failover or a restore has lost them. */
     public RecentCommits recentCommits() {
         return recentCommits;
+    }
+
+    /** How many transactions this process has committed so far. */
+    public long commitCount() {
+        return commitCount.get();
     }
 
     /** The threshold of {@code DuplicateRule}. It is kept here because any transaction that changes a payment evaluates that rule. */
@@ -166,6 +173,7 @@ public final class Transactions extends TransactionRunner {
             sql.data(Transactions.class, this);
             sql.configuration().set(ENUMS_AS_WORDS);
 
+            afterCommit(sql, commitCount::incrementAndGet);
             afterCommit(sql, PausePoint.COMMITTED::reach);
             PausePoint.TRANSACTION_OPEN.reach();
             firstLocks.accept(sql);

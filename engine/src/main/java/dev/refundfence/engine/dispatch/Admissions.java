@@ -91,6 +91,7 @@ public final class Admissions implements Claims.RateLimiter {
     private final BooleanSupplier databaseAllowsSends;
     private final Map<String, ProviderState> providers;
     private volatile boolean closed;
+    private volatile boolean hadDueWork;
 
     public record Account(String provider, String account, ProviderContract contract) {}
 
@@ -218,6 +219,7 @@ public final class Admissions implements Claims.RateLimiter {
             createRateLimitRows();
             return admitDueWork();
         }
+        hadDueWork = rounds.stream().anyMatch(round -> !round.dueQueues.isEmpty());
         List<Work> admitted = new ArrayList<>();
         for (Round round : rounds) {
             try {
@@ -229,6 +231,11 @@ public final class Admissions implements Claims.RateLimiter {
             }
         }
         return admitted;
+    }
+
+    /** Whether the last round found due work, which may still be waiting for the rate limit. */
+    public boolean hadDueWork() {
+        return hadDueWork;
     }
 
     private List<RateLimitRow> readRateLimitRows(DSLContext sql) {
