@@ -1,9 +1,9 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.calls.OutflowCalls;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.http.task.PollingTask;

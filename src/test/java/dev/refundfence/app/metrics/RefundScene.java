@@ -119,8 +119,14 @@ public final class RefundScene {
                 new OutflowLookUps(transactions, Duration.ofSeconds(30)),
                 new EvidenceInbox(transactions),
                 new Providers(Map.of()));
-        return new Dispatcher(transactions,
-                admissions, balances, outflows, new Withdrawals(transactions), client, new TaskWatch(System::nanoTime));
+        return new Dispatcher(
+                transactions,
+                admissions,
+                balances,
+                outflows,
+                new Withdrawals(transactions),
+                client,
+                new TaskWatch(System::nanoTime));
     }
 
     ClaimAnswer claim(long jobId) {

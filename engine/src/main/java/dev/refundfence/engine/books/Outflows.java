@@ -212,7 +212,8 @@ public final class Outflows {
         if (totalMinor == books.confirmedRefundedMinor() && !books.mayRefundedTotalChange()) {
             return;
         }
-        // 500 refunds of one payment cause 500 webhooks, most with an outdated total. Those must not stop the other sends.
+        // 500 refunds of one payment cause 500 webhooks, most with an outdated total. Those must not stop the other
+        // sends.
         if (books.isPlain() && totalMinor <= books.confirmedRefundedMinor()) {
             PaymentReads.scheduleInBackground(payment);
         } else {

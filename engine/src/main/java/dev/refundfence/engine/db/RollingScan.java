@@ -26,16 +26,23 @@ public final class RollingScan {
     private final Table<?> index;
     private final Condition range;
     private final List<SortField<?>> key;
+    private final int windowSize;
     private volatile @Nullable Record lastExaminedRow;
 
     /** {@code key}: the columns by which {@code index} orders the rows of {@code range}. Together they are unique, and none is null. */
     public RollingScan(Table<?> index, Condition range, List<SortField<?>> key) {
+        this(index, range, key, WINDOW);
+    }
+
+    /** A scan that examines {@code windowSize} rows in each call, in place of {@link #WINDOW}. */
+    public RollingScan(Table<?> index, Condition range, List<SortField<?>> key, int windowSize) {
+        this.windowSize = windowSize;
         this.index = index;
         this.range = range;
         this.key = List.copyOf(key);
     }
 
-    /** Examines the next {@link #WINDOW} rows, and returns the key columns of at most {@code limit} rows that match {@code wanted}. */
+    /** Examines the next window of rows, and returns the key columns of at most {@code limit} rows that match {@code wanted}. */
     public List<Record> next(DSLContext sql, Condition wanted, int limit) {
         List<Field<?>> columns = key.stream().<Field<?>>map(SortField::$field).toList();
         var ordered = sql.select(columns)
@@ -45,11 +52,11 @@ public final class RollingScan {
                 .orderBy(key);
         Record after = lastExaminedRow;
         List<Record> window = after == null
-                ? ordered.limit(WINDOW).fetch()
+                ? ordered.limit(windowSize).fetch()
                 : ordered.seek(columns.stream()
                                 .map(column -> DSL.val(after.get(column), column))
                                 .toArray(Field<?>[]::new))
-                        .limit(WINDOW)
+                        .limit(windowSize)
                         .fetch();
         List<Record> found = window.stream()
                 .filter(row -> row.get(IS_WANTED_COLUMN, Boolean.class))
@@ -58,7 +65,7 @@ public final class RollingScan {
         if (found.size() == limit) {
             lastExaminedRow = found.getLast();
         } else {
-            lastExaminedRow = window.size() == WINDOW ? window.getLast() : null;
+            lastExaminedRow = window.size() == windowSize ? window.getLast() : null;
         }
         return found;
     }

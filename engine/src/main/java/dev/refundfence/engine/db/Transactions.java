@@ -1,6 +1,5 @@
 package dev.refundfence.engine.db;
 
-import java.util.concurrent.atomic.AtomicLong;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -11,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;

@@ -10,6 +10,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.RecoveryMode;
+import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
@@ -70,6 +71,7 @@ public final class Admissions implements Claims.RateLimiter {
     // refunds whose workflows are in a backlog at Temporal.
     private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
     private static final int MAX_UNCLAIMED = 64;
+    private static final int ROWS_SEARCHED_BEHIND_FULL_PAYMENT = 100;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
     // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that
@@ -149,6 +151,8 @@ public final class Admissions implements Claims.RateLimiter {
     private static final class ProviderState {
         final Account account;
         final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
+        // By queue: how far the search behind the refunds of full payments has come.
+        final Map<List<Object>, RollingScan> scans = new HashMap<>();
         final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
         // How many more refunds may skip the queue until the next round; zero or less if none may, as while other
         // work waits.
@@ -504,7 +508,40 @@ public final class Admissions implements Claims.RateLimiter {
             }
         }
 
+        /**
+         * Locks the oldest due refunds whose payments have room. If refunds of a full payment head the queue, each round searches only the
+         * next rows behind them. Otherwise each of 2,000 refunds of one payment would be read again in every round until its send.
+         */
         private List<Work> lockDueRefunds(DSLContext sql, WorkQueue queue, int size, RefundsInProgress inProgress) {
+            List<AdmittedRefund> oldest = lockOldest(sql, queue, inProgress.isNotAdded(), size);
+            List<Work> page = new ArrayList<>(
+                    oldest.stream().filter(inProgress::hasRoomFor).toList());
+            if (oldest.size() == size && page.size() < size) {
+                Condition isNew = inProgress
+                        .isNotAdded()
+                        .and(REFUND_JOBS.ID.notIn(
+                                oldest.stream().map(AdmittedRefund::jobId).toList()));
+                List<Long> ids = scanOf(queue).next(sql, isNew.and(inProgress.hasRoom()), size).stream()
+                        .map(row -> row.get(REFUND_JOBS.ID))
+                        .toList();
+                if (!ids.isEmpty()) {
+                    page.addAll(lockOldest(sql, queue, REFUND_JOBS.ID.in(ids), ids.size()));
+                }
+            }
+            return page;
+        }
+
+        private RollingScan scanOf(WorkQueue queue) {
+            return provider.scans.computeIfAbsent(
+                    List.of(queue.account(), queue.lane(), queue.caller()),
+                    first -> new RollingScan(
+                            REFUND_JOBS.forceIndex("ix_refund_jobs_queue"),
+                            queue.rowCondition().and(REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW)),
+                            List.of(REFUND_JOBS.DUE_AT.asc(), REFUND_JOBS.ID.asc()),
+                            ROWS_SEARCHED_BEHIND_FULL_PAYMENT));
+        }
+
+        private List<AdmittedRefund> lockOldest(DSLContext sql, WorkQueue queue, Condition which, int size) {
             return sql.select(
                             REFUND_JOBS.ID,
                             REFUND_JOBS.CALLER,
@@ -518,7 +555,7 @@ public final class Admissions implements Claims.RateLimiter {
                             PAYMENT_HAS_REFUNDED_MONEY)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.le(latestAdmissibleDueAt(queue)))
-                    .and(inProgress.canBeAdded())
+                    .and(which)
                     .orderBy(REFUND_JOBS.DUE_AT)
                     .limit(size)
                     .forUpdate()

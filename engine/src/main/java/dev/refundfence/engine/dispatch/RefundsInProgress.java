@@ -42,31 +42,36 @@ final class RefundsInProgress {
                 .forEach(row -> counts.merge(new PaymentKey(row.value2(), row.value3()), 1, Integer::sum));
     }
 
+    boolean hasRoomFor(Admissions.AdmittedRefund refund) {
+        return counts.getOrDefault(paymentOf(refund), 0) < MAX_PER_PAYMENT;
+    }
+
     /** Counts the refund as in progress, unless its payment has no room for another. */
     boolean tryToAdd(Admissions.AdmittedRefund refund) {
-        var payment = new PaymentKey(
-                refund.request().key().caller().value(), refund.request().paymentId());
-        int count = counts.getOrDefault(payment, 0);
-        if (count >= MAX_PER_PAYMENT) {
+        if (!hasRoomFor(refund)) {
             return false;
         }
-        counts.put(payment, count + 1);
+        counts.merge(paymentOf(refund), 1, Integer::sum);
         addedJobIds.add(refund.jobId());
         return true;
     }
 
-    /**
-     * Selects the rows of {@code refund_jobs} that this round has not added yet, and whose payment has room. No index helps, so a query of
-     * a queue steps over the due refunds of a full payment one by one.
-     */
-    Condition canBeAdded() {
+    private static PaymentKey paymentOf(Admissions.AdmittedRefund refund) {
+        return new PaymentKey(
+                refund.request().key().caller().value(), refund.request().paymentId());
+    }
+
+    /** Selects the rows of {@code refund_jobs} that this round has not added yet. */
+    Condition isNotAdded() {
+        return REFUND_JOBS.ID.notIn(addedJobIds);
+    }
+
+    /** Selects the rows of {@code refund_jobs} whose payment has room. No index helps, so use it only on a limited number of rows. */
+    Condition hasRoom() {
         var fullPayments = counts.entrySet().stream()
                 .filter(entry -> entry.getValue() >= MAX_PER_PAYMENT)
                 .map(entry -> DSL.row(entry.getKey().caller(), entry.getKey().paymentId()))
                 .toList();
-        return REFUND_JOBS
-                .ID
-                .notIn(addedJobIds)
-                .and(DSL.row(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID).notIn(fullPayments));
+        return DSL.row(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID).notIn(fullPayments);
     }
 }

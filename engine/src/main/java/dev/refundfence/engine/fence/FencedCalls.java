@@ -1,6 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import org.jooq.Record;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -29,6 +28,7 @@ import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +80,8 @@ public final class FencedCalls {
      */
     public @Nullable PreparedRead prepareRead(Fence fence) {
         return transactions.read(sql -> {
-            Record row = sql.select(REFUND_JOBS.fields()).select(PAYMENTS.fields())
+            Record row = sql.select(REFUND_JOBS.fields())
+                    .select(PAYMENTS.fields())
                     .from(REFUND_JOBS)
                     .join(PAYMENTS)
                     .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))

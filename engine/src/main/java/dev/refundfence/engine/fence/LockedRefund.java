@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import java.util.Map;
-import java.util.HashMap;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -32,7 +30,9 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;

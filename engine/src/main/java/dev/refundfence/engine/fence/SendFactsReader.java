@@ -1,7 +1,9 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
@@ -27,7 +29,9 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * Collects the {@link SendFacts} on which {@code SendRules} allow or refuse a refund's provider call.
  */
 final class SendFactsReader {
+
+    private static final Field<BigDecimal> CONFIRMED_SUM =
+            DSL.coalesce(DSL.sum(OUTFLOWS.AMOUNT_MINOR), BigDecimal.ZERO);
 
     private SendFactsReader() {}
 
@@ -126,17 +133,35 @@ final class SendFactsReader {
     /** The refunds that the provider has confirmed, and that no report puts in doubt. One statement reads them, so no lock is needed. */
     private static long confirmedRefundedMinor(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
 
-        if (payment.getPlain() && payment.getReservedMinor().equals(job.getAmountMinor())) {
+        if (!payment.getPlain()) {
+            return sql.select(CONFIRMED_SUM)
+                    .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                    .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), isConfirmedRefund(payment))
+                    .fetchSingle(sum -> sum.value1().longValue());
+        }
+        if (payment.getReservedMinor().equals(job.getAmountMinor())) {
             return payment.getRefundedMinor();
         }
-        return sql.select(DSL.coalesce(DSL.sum(OUTFLOWS.AMOUNT_MINOR), BigDecimal.ZERO))
-                .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
-                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
-                .and(OUTFLOWS.KIND.eq(OutflowKind.REFUND))
-                .and(OUTFLOWS.STATE.eq(OutflowState.CONFIRMED))
-                .and(OUTFLOWS.PROVEN.isNotNull())
-                .and(OUTFLOWS.HINT.isNull())
-                .and(OUTFLOWS.CURRENCY.eq(payment.getCurrency()))
-                .fetchSingle(sum -> sum.value1().longValue());
+        // The stored balance has the succeeded refunds, so only the open ones are read, such as those that are pending.
+        var ofOpenRefunds = DSL.select(CONFIRMED_SUM)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .straightJoin(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .on(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
+                .where(PaymentTables.refundsOf(payment), REFUND_JOBS.SUMMED.eq(false), REFUND_JOBS.CLOSED_AT.isNull())
+                .and(isConfirmedRefund(payment));
+        return sql.select(PAYMENTS.REFUNDED_MINOR.plus(DSL.field(ofOpenRefunds)))
+                .from(PAYMENTS)
+                .where(PaymentTables.isPayment(payment.getCaller(), payment.getPaymentId()))
+                .fetchSingle()
+                .value1();
+    }
+
+    private static Condition isConfirmedRefund(PaymentsRecord payment) {
+        return DSL.and(
+                OUTFLOWS.KIND.eq(OutflowKind.REFUND),
+                OUTFLOWS.STATE.eq(OutflowState.CONFIRMED),
+                OUTFLOWS.PROVEN.isNotNull(),
+                OUTFLOWS.HINT.isNull(),
+                OUTFLOWS.CURRENCY.eq(payment.getCurrency()));
     }
 }

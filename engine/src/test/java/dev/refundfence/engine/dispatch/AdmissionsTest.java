@@ -480,6 +480,20 @@ class AdmissionsTest {
         assertThat(admitted()).as("an expired claim makes room").hasSize(1);
     }
 
+    @Test
+    void a_round_searches_only_part_of_a_long_queue_behind_a_full_payment() {
+        limit(100);
+        accept("shop", "many", 250, false);
+        long other = accept("shop", "other", 1, false).getFirst();
+
+        List<Admissions.AdmittedRefund> first = admitted();
+        assertThat(first).hasSize(RefundsInProgress.MAX_PER_PAYMENT);
+        first.forEach(this::claim);
+        timePasses();
+        assertThat(admitted()).isEmpty();
+        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(other);
+    }
+
     private RefundIntake startingAtOnce(Consumer<ValidRefundRequest> start) {
         return new RefundIntake(
                 store.transactions,
@@ -585,7 +599,7 @@ class AdmissionsTest {
     private List<Long> accept(String callerName, String name, int count, boolean bulk) {
         Caller caller = new Caller(callerName);
         store.paymentIntake.register(
-                new Payment(caller, name, new Payment.ProviderRef(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
+                new Payment(caller, name, new Payment.ProviderRef(LEDGER, ACCOUNT, name), new Money(100_000, "EUR")));
         return IntStream.range(0, count)
                 .mapToObj(n -> new ValidRefundRequest(
                         new RefundKey(caller, new OperationKey(name + "-" + n)),
