@@ -187,7 +187,7 @@ public final class EvidenceInbox {
             Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
             LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
-                    .forEach(payment -> ListedRefunds.handleIncompleteList(payment, origin, listed, total));
+                    .forEach(payment -> ListedRefunds.handleIncompleteList(payment, origin, query, listed, total));
             return true;
         });
     }

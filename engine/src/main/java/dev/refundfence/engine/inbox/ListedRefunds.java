@@ -38,11 +38,14 @@ final class ListedRefunds {
      * list lacks, and lowers the payment's balance by the part of the total that our records lack.
      */
     static void handleIncompleteList(
-            LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
-        Set<String> ids = listed.stream()
-                .map(event -> event.refundRef().providerRefundId())
-                .collect(Collectors.toSet());
-        Cases.startPollingOutflows(payment, it -> it.kind() == OutflowKind.REFUND && !ids.contains(it.reference()));
+            LockedPayment payment, Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
+        // A list is cut off after a few pages. If the provider's total includes our refunds, the older ones need no lookup.
+        if (!coversOurRefunds(total, query)) {
+            Set<String> ids = listed.stream()
+                    .map(event -> event.refundRef().providerRefundId())
+                    .collect(Collectors.toSet());
+            Cases.startPollingOutflows(payment, it -> it.kind() == OutflowKind.REFUND && !ids.contains(it.reference()));
+        }
         if (total == null || payment.books().isUnexplainedAmountDecided(total.refunded())) {
             // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
             // fetched would block the payment's unsent refunds for ever.
@@ -57,6 +60,13 @@ final class ListedRefunds {
         } else {
             Outflows.applyPaymentHint(payment, origin, total);
         }
+    }
+
+    private static boolean coversOurRefunds(@Nullable PaymentHint total, PaymentQuery query) {
+        return total != null
+                && total.refunded() != null
+                && query.knownRefundedMinor() != null
+                && total.refunded().minor() >= query.knownRefundedMinor();
     }
 
     /**
