@@ -32,7 +32,7 @@ final class DayCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "SECONDS",
             description = "How long the refunds should take at that limit, before others take most of it.")
-    int seconds = 35;
+    int seconds = 100;
 
     @Override
     public Integer call() throws Exception {

@@ -40,11 +40,13 @@ public final class LockedOutflow {
     private final OutflowsRecord rowAsLocked;
 
     private boolean needsNewLookUp;
+    private Instant newLookUpAt;
 
     private LockedOutflow(DSLContext sql, Record selected) {
         this.sql = sql;
         this.row = selected.into(OUTFLOWS);
         this.now = selected.get(DatabaseClock.NOW);
+        this.newLookUpAt = now;
         this.rowAsLocked = row.original();
     }
 
@@ -408,6 +410,11 @@ public final class LockedOutflow {
         Outflows.setStatus(row, status);
     }
 
+    /** If {@link #save} makes a lookup due, it is due at this time instead of now. */
+    public void lookUpNoEarlierThan(Instant time) {
+        newLookUpAt = time;
+    }
+
     /** Ends the current look-up, and schedules the next after {@code wait}. If {@code wait} is null, it schedules none. */
     public void lookUpAgainAfter(@Nullable Duration wait) {
         needsNewLookUp = false;
@@ -472,7 +479,7 @@ public final class LockedOutflow {
         if (!is.needsLookUp() || !mayBelongToRegisteredPayment()) {
             row.setNextLookUpAt(null);
         } else if (needsNewLookUp || moved || (hadNoLookUpScheduled && (changed || !was.needsLookUp()))) {
-            row.setNextLookUpAt(now);
+            row.setNextLookUpAt(newLookUpAt);
         }
         // Raising attempt discards the result of a look-up that is under way, which may be older than this change.
         if (changed || needsNewLookUp) {

@@ -86,14 +86,15 @@ public final class PaymentReads {
     }
 
     /**
-     * Drops the read that has {@linkplain #requestForTotal waited for this claim} if its refund has succeeded and nothing else is unsettled,
+     * Drops the read that has {@linkplain #requestForTotal waited for this claim} if its refund has succeeded and no other money is involved,
      * and otherwise requests it. Any other reason for a read has changed the due time, and that read stays.
      */
     public static void afterClaimEnded(LockedPayment payment, Instant leaseUntil, boolean hasSucceeded) {
         if (!leaseUntil.equals(payment.row.getReadDueAt())) {
             return;
         }
-        if (hasSucceeded && !payment.books().mayRefundedTotalChange()) {
+        payment.flush();
+        if (hasSucceeded && payment.row.getReservedMinor() == 0 && payment.row.getOutsideMinor() == 0) {
             payment.row.setReadDueAt(null);
         } else {
             requestAndStopSends(payment);

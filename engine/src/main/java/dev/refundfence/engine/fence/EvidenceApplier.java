@@ -8,6 +8,7 @@ import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.evidence.Observation;
@@ -118,6 +119,9 @@ public final class EvidenceApplier {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
         boolean refusedAndPaid = refund != null && isReportedAsRefusedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
+        if (refund != null && hasOvertakenResponse(outflow.outflow(), refund)) {
+            outflow.lookUpNoEarlierThan(refund.row.getLeaseUntil());
+        }
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
         if (refund != null
                 && origin.source().isSettlementFileOrOperator()
@@ -140,6 +144,27 @@ public final class EvidenceApplier {
             }
         }
         return outflow;
+    }
+
+    /**
+     * Whether a webhook has reported the success of a refund whose worker still waits for the provider's response. That response will prove
+     * the success, so a lookup is needed only if the worker dies.
+     */
+    private static boolean hasOvertakenResponse(Outflow outflow, LockedRefund refund) {
+        OutflowStatus status = outflow.status();
+        return refund.currentFence() != null
+                && refund.row.getId().equals(outflow.paysRefundId())
+                && status.proven() == null
+                && status.openHint() != null
+                && status.openHint().reportedStatus() == ReportedRefund.Status.SUCCEEDED;
+    }
+
+    /** Whether a report only repeats the success that the refund's worker has stored. That worker's write will record the money. */
+    public static boolean repeatsResponseOfCurrentClaim(LockedRefund refund, ProviderOutcome outcome) {
+        return refund.currentFence() != null
+                && outcome instanceof Succeeded
+                && refund.history().observations().stream()
+                        .anyMatch(response -> refund.row.getAttempt().equals(response.attempt()) && response.outcome().equals(outcome));
     }
 
     /**

@@ -350,7 +350,9 @@ public final class FencedWrites {
 
         // The provider may have proven this refund's failure before its success reached us. The refund then goes
         // straight on to the state RETURNED.
-        EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
+        if (!outflow.outflow().isConfirmed()) {
+            EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
+        }
         return true;
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence;
 
+import org.jooq.Condition;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -49,27 +50,30 @@ public final class WakeUps {
         boolean disputed = Disputes.isDisputed(payment.row());
         // A dispute holds even a refund that only waits in the queue. So does a correction, which voids approvals.
         boolean mayHoldAny = disputed || changes.contains(PaymentChange.REGISTRATION);
-        Map<Long, WaitsFor> waiting = payment.sql
-                .select(REFUND_JOBS.ID, REFUND_JOBS.WAITS_FOR)
+        Condition isWaiting = REFUND_JOBS.STATE.in(RefundState.READY, RefundState.MANUAL_REVIEW)
+                .and(mayHoldAny ? DSL.noCondition() : REFUND_JOBS.WAITS_FOR.ne(WaitsFor.Simple.PROVIDER));
+        Condition isJustStopped = REFUND_ATTEMPTS.STOP_REASON.isNotNull().and(REFUND_ATTEMPTS.CALLED_AT.isNull());
+        var refunds = payment.sql
+                .select(REFUND_JOBS.ID, REFUND_JOBS.WAITS_FOR, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID, REFUND_ATTEMPTS.STOP_REASON)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(PaymentTables.refundsOf(payment.row()))
-                .and(REFUND_JOBS.STATE.in(RefundState.READY, RefundState.MANUAL_REVIEW))
-                .and(mayHoldAny ? DSL.noCondition() : REFUND_JOBS.WAITS_FOR.ne(WaitsFor.Simple.PROVIDER))
-                .orderBy(REFUND_JOBS.ID)
-                .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.WAITS_FOR);
-        List<RefundAttemptsRecord> justStopped = payment.sql
-                .select(REFUND_ATTEMPTS.fields())
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .straightJoin(REFUND_ATTEMPTS)
+                .leftJoin(REFUND_ATTEMPTS)
                 .on(REFUND_ATTEMPTS.CLAIM_ID.eq(REFUND_JOBS.CLAIM_ID))
-                .where(PaymentTables.refundsOf(payment.row()))
-                .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
-                .and(REFUND_ATTEMPTS.CALLED_AT.isNull())
-                .fetchInto(REFUND_ATTEMPTS);
-        if (!waiting.isEmpty() || !justStopped.isEmpty()) {
-            var changed = new ChangedPayment(payment, changes, payment.allBooks(), disputed);
-            waiting.forEach(changed::decideAgain);
-            justStopped.forEach(changed::replaceOutdatedStop);
+                .where(PaymentTables.refundsOf(payment.row()), isWaiting.or(isJustStopped))
+                .orderBy(REFUND_JOBS.ID)
+                .fetch();
+        if (refunds.isEmpty()) {
+            return;
+        }
+        var changed = new ChangedPayment(payment, changes, payment.allBooks(), disputed);
+        for (var refund : refunds) {
+            long id = refund.get(REFUND_JOBS.ID);
+            String claimId = refund.get(REFUND_JOBS.CLAIM_ID);
+            if (claimId == null) {
+                changed.decideAgain(id, refund.get(REFUND_JOBS.WAITS_FOR));
+            } else {
+                var fence = new Fence(id, new Attempt(refund.get(REFUND_JOBS.ATTEMPT)), UUID.fromString(claimId));
+                changed.replaceOutdatedStop(fence, refund.get(REFUND_ATTEMPTS.STOP_REASON));
+            }
         }
     }
 
@@ -93,10 +97,8 @@ public final class WakeUps {
         }
 
         /** A worker has stopped its send, and is about to write a wait or a review. Under its fence, the stop becomes "check again". */
-        void replaceOutdatedStop(RefundAttemptsRecord claim) {
-            if (mayBeOver(claim.getStopReason(), claim.getJobId())) {
-                var fence = new Fence(
-                        claim.getJobId(), new Attempt(claim.getAttempt()), UUID.fromString(claim.getClaimId()));
+        void replaceOutdatedStop(Fence fence, StopReason stop) {
+            if (mayBeOver(stop, fence.jobId())) {
                 ClaimedRefund claimed = Objects.requireNonNull(ClaimedRefund.lock(payment.sql, fence));
                 var checkAgain = new BeginAnswer.Refused(StopReason.STALLED, "the payment has changed since its check");
                 if (!claimed.stopCall(checkAgain, Duration.ZERO)) {

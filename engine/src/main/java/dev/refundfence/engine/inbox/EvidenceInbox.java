@@ -306,7 +306,7 @@ public final class EvidenceInbox {
             answer = storeMatched(refund, origin, dedupKey, event);
             if (reported == null) {
                 EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
-            } else {
+            } else if (!EvidenceApplier.repeatsResponseOfCurrentClaim(refund, outcome)) {
                 EvidenceApplier.applyReport(sql, refund, reported, origin, outcome);
             }
         }

@@ -38,8 +38,13 @@ final class ListedRefunds {
      * list lacks, and lowers the payment's balance by the part of the total that our records lack.
      */
     static void handleIncompleteList(
-            LockedPayment payment, Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
-        // A list is cut off after a few pages. If the provider's total includes our refunds, the older ones need no lookup.
+            LockedPayment payment,
+            Origin origin,
+            PaymentQuery query,
+            List<ProviderEvent> listed,
+            @Nullable PaymentHint total) {
+        // A list is cut off after a few pages. If the provider's total includes our refunds, the older ones need no
+        // lookup.
         if (!coversOurRefunds(total, query)) {
             Set<String> ids = listed.stream()
                     .map(event -> event.refundRef().providerRefundId())

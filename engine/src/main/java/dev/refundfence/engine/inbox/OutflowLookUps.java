@@ -96,11 +96,6 @@ public final class OutflowLookUps {
             }
             RefundJobsRecord job =
                     row.getJobId() == null ? null : sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()));
-            if (job != null && hasOvertakenReply(locked, job)) {
-                locked.lookUpAgainAfter(Duration.between(locked.now(), job.getLeaseUntil()));
-                locked.save();
-                return TransactionResult.commit(Optional.empty());
-            }
             boolean polled = job != null
                     && Jobs.dueAt(job) != null
                     && !locked.outflow().status().hasContradictingHint();
@@ -120,19 +115,6 @@ public final class OutflowLookUps {
             return TransactionResult.commit(
                     Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, contract, payment, send)));
         });
-    }
-
-    /**
-     * Whether a webhook has reported the success of a refund whose worker still waits for the provider's reply. That reply will prove the
-     * success, so a look-up is needed only if the worker dies.
-     */
-    private static boolean hasOvertakenReply(LockedOutflow locked, RefundJobsRecord job) {
-        OutflowStatus status = locked.outflow().status();
-        return status.proven() == null
-                && status.openHint() != null
-                && status.openHint().reportedStatus() == Status.SUCCEEDED
-                && job.getLeaseUntil() != null
-                && job.getLeaseUntil().isAfter(locked.now());
     }
 
     /**
