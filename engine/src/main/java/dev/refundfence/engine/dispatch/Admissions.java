@@ -1,5 +1,6 @@
 package dev.refundfence.engine.dispatch;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
@@ -157,6 +158,8 @@ public final class Admissions implements Claims.RateLimiter {
         // How many more refunds may skip the queue until the next round; zero or less if none may, as while other
         // work waits.
         final AtomicInteger slotsToSkipQueue = new AtomicInteger();
+        // Whether one single refund may skip the queue until the next round, although bulk refunds wait there.
+        final AtomicBoolean singleMayPassBulk = new AtomicBoolean();
         // An instance that holds this many permits has a full reserve, and does not top it up.
         volatile double fullReserve;
         boolean newestLookUpsFirst;
@@ -357,6 +360,11 @@ public final class Admissions implements Claims.RateLimiter {
                     && openBreaker == null
                     && selection.unclaimed.hasRoomForAnother(shared);
             provider.slotsToSkipQueue.set(maySkipQueue ? MAX_UNCLAIMED - selection.unclaimed.count() : 0);
+            provider.singleMayPassBulk.set(sendsAllowed
+                    && openBreaker == null
+                    && shared.allowsAnotherCall()
+                    && !dueQueues.isEmpty()
+                    && dueQueues.stream().allMatch(queue -> queue.lane() == Lane.BULK));
             for (Work work : selection.admitted) {
                 if (work instanceof LookUp lookUp) {
                     provider.subjectsInFlight.add(lookUp.subject());
@@ -635,7 +643,8 @@ public final class Admissions implements Claims.RateLimiter {
     }
 
     /**
-     * Lets a new refund skip the queue, if nothing waited in the last round and this instance holds enough permits. Only changes
+     * Lets a new refund skip the queue, if nothing waited in the last round and this instance holds enough permits, or if only bulk refunds
+     * waited. Only changes
      * {@code row}, which is not inserted yet, and runs no SQL.
      *
      * @return the permits, which must be given back if the transaction does not commit; null if the refund must queue
@@ -661,6 +670,11 @@ public final class Admissions implements Claims.RateLimiter {
             return null;
         }
         var permits = new Permits(row.getProvider(), expectedRequests(provider, lane, paymentHasRefunds));
+        if (lane == Lane.SINGLE && provider.singleMayPassBulk.getAndSet(false)) {
+            // The next round would admit it first anyway. That round takes these permits from the shared limit.
+            balances.add(permits.provider(), -permits.count());
+            return permits;
+        }
         // A full reserve is enough for any one call. At 2 requests a second, it is less than one permit.
         double needed = Math.min(permits.count(), provider.fullReserve);
         return provider.slotsToSkipQueue.getAndDecrement() > 0 && balances.tryToTake(permits, needed) ? permits : null;

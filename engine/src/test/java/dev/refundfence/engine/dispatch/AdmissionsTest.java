@@ -506,6 +506,20 @@ class AdmissionsTest {
     }
 
     @Test
+    void one_single_refund_a_round_passes_waiting_bulk_refunds() {
+        limit(ONE_IN_100_SECONDS);
+        accept("shop", "bulk", 4, true);
+        timePasses();
+        assertThat(admitted()).hasSize(1);
+        long first = accept("shop", "first", 1, false).getFirst();
+        long second = accept("shop", "second", 1, false).getFirst();
+
+        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(balances.balanceOf(LEDGER)).as("its requests count").isNegative();
+        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+    }
+
+    @Test
     void repeated_requests_use_none_of_the_limit() {
         RefundIntake intake = startingAtOnce(request -> {});
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
