@@ -22,6 +22,9 @@ final class Contender {
             // The heap starts at its maximum (the -Xmx that the class Instance passes), so it never grows during a
             // measurement.
             "-Xms512m",
+            // As in deploy/Dockerfile. Only Linux knows the option.
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages",
             // Otherwise idle compiler threads end, and their CPU time can no longer be read from /proc.
             "-XX:-UseDynamicNumberOfCompilerThreads");
 

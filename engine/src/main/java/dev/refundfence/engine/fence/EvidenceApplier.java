@@ -164,7 +164,8 @@ public final class EvidenceApplier {
         return refund.currentFence() != null
                 && outcome instanceof Succeeded
                 && refund.history().observations().stream()
-                        .anyMatch(response -> refund.row.getAttempt().equals(response.attempt()) && response.outcome().equals(outcome));
+                        .anyMatch(response -> refund.row.getAttempt().equals(response.attempt())
+                                && response.outcome().equals(outcome));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import org.jooq.Condition;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -14,7 +13,6 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.rules.PayoutFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
-import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
@@ -25,13 +23,12 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jooq.Condition;
 import org.jooq.impl.DSL;
 
 /**
@@ -50,11 +47,18 @@ public final class WakeUps {
         boolean disputed = Disputes.isDisputed(payment.row());
         // A dispute holds even a refund that only waits in the queue. So does a correction, which voids approvals.
         boolean mayHoldAny = disputed || changes.contains(PaymentChange.REGISTRATION);
-        Condition isWaiting = REFUND_JOBS.STATE.in(RefundState.READY, RefundState.MANUAL_REVIEW)
+        Condition isWaiting = REFUND_JOBS
+                .STATE
+                .in(RefundState.READY, RefundState.MANUAL_REVIEW)
                 .and(mayHoldAny ? DSL.noCondition() : REFUND_JOBS.WAITS_FOR.ne(WaitsFor.Simple.PROVIDER));
         Condition isJustStopped = REFUND_ATTEMPTS.STOP_REASON.isNotNull().and(REFUND_ATTEMPTS.CALLED_AT.isNull());
         var refunds = payment.sql
-                .select(REFUND_JOBS.ID, REFUND_JOBS.WAITS_FOR, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID, REFUND_ATTEMPTS.STOP_REASON)
+                .select(
+                        REFUND_JOBS.ID,
+                        REFUND_JOBS.WAITS_FOR,
+                        REFUND_JOBS.ATTEMPT,
+                        REFUND_JOBS.CLAIM_ID,
+                        REFUND_ATTEMPTS.STOP_REASON)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .leftJoin(REFUND_ATTEMPTS)
                 .on(REFUND_ATTEMPTS.CLAIM_ID.eq(REFUND_JOBS.CLAIM_ID))

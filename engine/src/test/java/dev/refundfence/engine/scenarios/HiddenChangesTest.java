@@ -57,8 +57,10 @@ class HiddenChangesTest extends ReadablePayment {
         duringSend = () -> {
             books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
             // The lookup would otherwise wait for the end of the sender's lease.
-            store.rows.execute("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE payment_id = '" + provider.name + "'");
-            store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE payment_id = '" + provider.name + "'");
+            store.rows.execute(
+                    "UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE payment_id = '" + provider.name + "'");
+            store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE payment_id = '"
+                    + provider.name + "'");
             long due =
                     store.rows.dueOutflows(StoreFixture.LEDGER, provider.name).getFirst();
             slow.add(books.lookUps.claim(due, provider.contract()).orElseThrow());
