@@ -1,4 +1,4 @@
-/** Measures the packaged application, from outside, against three simpler designs (docs/explanation/benchmark.md). */
+/** Measures the packaged application, from outside, against two naive workflows (docs/explanation/benchmark.md). */
 @NullMarked
 package dev.refundfence.benchmark;
 

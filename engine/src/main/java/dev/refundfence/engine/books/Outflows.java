@@ -152,7 +152,7 @@ public final class Outflows {
     /**
      * Applies a report that money has left the payment, which names no refund. For example, the provider's refunded total is 50.00 and our
      * records have 30.00, so 20.00 become an unexplained outflow. If our records cover the total, sends stop until the provider is asked.
-     * Stops nothing if the total only repeats refunds that the provider has confirmed.
+     * Stops nothing if the total only repeats refunds that the provider has confirmed, or the one that we are sending.
      */
     public static void applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.books;
 
 import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.NextAction;
@@ -72,14 +73,17 @@ public final class PaymentReads {
         }
     }
 
+    /** Null unless the call has begun. A send that can still be stopped does not explain the total. */
     private static @Nullable Instant leaseOfRunningSend(LockedPayment payment, long amountMinor) {
         return payment.sql
                 .select(REFUND_JOBS.LEASE_UNTIL)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .straightJoin(REFUND_ATTEMPTS)
+                .on(REFUND_ATTEMPTS.CLAIM_ID.eq(REFUND_JOBS.CLAIM_ID))
                 .where(PaymentTables.refundsOf(payment.row), REFUND_JOBS.SUMMED.eq(false))
                 .and(REFUND_JOBS.AMOUNT_MINOR.eq(amountMinor))
                 .and(REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND))
-                .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
+                .and(REFUND_ATTEMPTS.CALLED_AT.isNotNull())
                 .and(REFUND_JOBS.LEASE_UNTIL.gt(payment.lockedAt))
                 .limit(1)
                 .fetchOne(REFUND_JOBS.LEASE_UNTIL);

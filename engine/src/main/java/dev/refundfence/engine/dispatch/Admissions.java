@@ -363,6 +363,7 @@ public final class Admissions implements Claims.RateLimiter {
             provider.singleMayPassBulk.set(sendsAllowed
                     && openBreaker == null
                     && shared.allowsAnotherCall()
+                    && selection.unclaimed.hasRoomFor(Lane.SINGLE, shared)
                     && !dueQueues.isEmpty()
                     && dueQueues.stream().allMatch(queue -> queue.lane() == Lane.BULK));
             for (Work work : selection.admitted) {
@@ -506,7 +507,7 @@ public final class Admissions implements Claims.RateLimiter {
                 }
             }
 
-            /** Reads a page that is larger than this round can admit, so that a used-up page shows that the queue has no more due work. */
+            /** Reads a page that is larger than this round can admit. If it is used up, the queue has no more work for this round. */
             private List<Work> readDueWork(DSLContext sql, WorkQueue queue, RefundsInProgress inProgress) {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
@@ -650,7 +651,7 @@ public final class Admissions implements Claims.RateLimiter {
      * @return the permits, which must be given back if the transaction does not commit; null if the refund must queue
      */
     public @Nullable Permits tryAdmitNewRefund(RefundJobsRecord row, boolean hasEarlierRefunds) {
-        Permits permits = tryToTakePermits(row, Lane.SINGLE, hasEarlierRefunds);
+        Permits permits = tryToTakePermits(row, row.getLane(), hasEarlierRefunds);
         if (permits != null) {
             row.setLane(Lane.ADMITTED);
             row.setWakeAt(row.getCreatedAt().plus(admissionTimeout));
@@ -671,7 +672,8 @@ public final class Admissions implements Claims.RateLimiter {
         }
         var permits = new Permits(row.getProvider(), expectedRequests(provider, lane, paymentHasRefunds));
         if (lane == Lane.SINGLE && provider.singleMayPassBulk.getAndSet(false)) {
-            // The next round would admit it first anyway. That round takes these permits from the shared limit.
+            // This saves the refund a signal and a workflow task. The next round takes the permits from the shared
+            // limit.
             balances.add(permits.provider(), -permits.count());
             return permits;
         }

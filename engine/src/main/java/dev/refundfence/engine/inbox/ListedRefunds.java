@@ -43,7 +43,7 @@ final class ListedRefunds {
             PaymentQuery query,
             List<ProviderEvent> listed,
             @Nullable PaymentHint total) {
-        // A list is cut off after a few pages. If the provider's total includes our refunds, the older ones need no
+        // A list can lag, and is cut off after a few pages. If the provider's total includes our refunds, they need no
         // lookup.
         if (!coversOurRefunds(total, query)) {
             Set<String> ids = listed.stream()

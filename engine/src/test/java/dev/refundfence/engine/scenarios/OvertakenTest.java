@@ -10,7 +10,9 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,6 +45,22 @@ class OvertakenTest extends ReadablePayment {
 
         assertThat(lastQuery).isNotNull();
         assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_dashboard_refund_during_the_read_stops_a_retry() {
+        long job = books.accept(3_000);
+        refusal = new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
+        turn(job);
+        refusal = null;
+        duringRead = () -> {
+            provider.make(null, 3_000);
+            hint(3_000);
+        };
+
+        turn(job);
+
+        assertThat(provider.refunds).as("only the dashboard refund").hasSize(1);
     }
 
     @Test
