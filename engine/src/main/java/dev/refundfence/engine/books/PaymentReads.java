@@ -252,7 +252,11 @@ public final class PaymentReads {
             }
             // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
             if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
-                Duration pause = delayUntilNextRead(requestedAt, read, mayAnswerLater, contract, now);
+                // An open refund can seem to explain an unlisted amount, and then fail.
+                boolean isInconclusive = read instanceof PaymentRead.Described shown
+                        && shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED
+                        && payment.row.getReservedMinor() > 0;
+                Duration pause = delayUntilNextRead(requestedAt, read, mayAnswerLater || isInconclusive, contract, now);
                 payment.row.setReadDueAt(pause == null ? null : now.plus(pause));
             }
             return true;

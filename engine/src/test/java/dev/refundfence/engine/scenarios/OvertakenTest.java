@@ -10,6 +10,7 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
@@ -61,6 +62,22 @@ class OvertakenTest extends ReadablePayment {
         turn(job);
 
         assertThat(provider.refunds).as("only the dashboard refund").hasSize(1);
+    }
+
+    @Test
+    void an_incomplete_list_is_read_again_if_a_refund_was_open() {
+        long job = books.accept(3_000);
+        refusal = new ProviderOutcome.Declined("card_gone");
+        books.turn(job, () -> {
+            answer = shown("EUR", PaymentRead.RefundCoverage.UNEXPLAINED);
+            books.lookUpDue();
+        });
+        answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
+        provider.make(null, 3_000);
+
+        readsAfter(7);
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
 
     @Test
