@@ -29,13 +29,16 @@ class DrainCostIT {
     @AutoClose
     private final Shop shop = Shop.at(STACK, CALLER);
 
-    /** A refund may cost twice as much in the larger run: Stripe lists up to 200 earlier refunds, and on average only 100 in the smaller. */
+    /**
+     * Quadratic cost would make each refund ten times as expensive in the larger run. Up to three times is expected: Stripe lists up to 200
+     * earlier refunds, against 100 on average in the smaller run, and a list that is cut off is read again if another refund lands meanwhile.
+     */
     @Test
     void rows_read_grow_with_the_number_of_refunds() {
         long few = drain(200);
         long many = drain(2_000);
 
-        assertThat(many).isLessThan(2 * 10 * few);
+        assertThat(many).isLessThan(3 * 10 * few);
     }
 
     private long drain(int refunds) {

@@ -89,7 +89,7 @@ final class ListedRefunds {
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
                 .fetchSet(REFUND_JOBS.PROVIDER_KEY);
         Map<String, ReportedRefund.Status> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
-                .from(OUTFLOWS)
+                .from(OUTFLOWS.forceIndex("uk_outflows_once"))
                 .where(Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND))
                 .and(OUTFLOWS.REFERENCE.in(listed.stream()
                         .flatMap(event -> Stream.ofNullable(event.refund()))
