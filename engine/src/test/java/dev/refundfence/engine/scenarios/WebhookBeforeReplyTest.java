@@ -16,18 +16,29 @@ class WebhookBeforeReplyTest extends ReadablePayment {
 
     @Test
     void webhooks_that_the_reply_confirms_cost_no_request() {
-        books.turn(job, () -> {
+        duringSend = () -> {
             DashboardProvider.Refund sent = provider.refunds.getFirst();
             books.tell(provider.event(sent, DashboardProvider.Form.FULL));
             hint(3_000);
 
             assertThat(readsAfter(0)).isOne();
             assertThat(store.rows.outflow(sent.id).getState()).isEqualTo(OutflowState.REPORTED);
-        });
+        };
+        books.turn(job);
+        duringSend = () -> {};
 
         assertThat(books.lookUp()).as("a look-up or a read is planned").isFalse();
         assertThat(store.rows.paymentOf(job).getPlain()).isTrue();
         assertThat(turn(books.accept(2_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_webhook_that_repeats_the_stored_response_is_counted_once() {
+        books.turn(job, () -> books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL)));
+
+        assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
+        assertThat(books.entries()).isEmpty();
+        assertThat(books.lookUp()).as("a lookup or a read is planned").isFalse();
     }
 
     @Test
