@@ -309,7 +309,7 @@
     </profile>
 
     <profile>
-      <!-- -Dit.test=LostReplyIT likewise, after the jars are packaged. -->
+      <!-- -Dit.test=LostResponseIT likewise, after the jars are packaged. -->
       <id>one-integration-test</id>
       <activation><property><name>it.test</name></property></activation>
       <properties>

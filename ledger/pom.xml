@@ -40,7 +40,7 @@
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
     <!-- jOOQ's types carry its annotations; without them the compiler warns, which fails the build. -->
     <dependency><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><scope>provided</scope></dependency>
-    <!-- The schema's migrations, run at start-up. -->
+    <!-- The schema's migrations, run at startup. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><scope>runtime</scope></dependency>

@@ -11,13 +11,13 @@ groups:
           summary: "{{ $labels.instance }} does not answer"
           runbook: docs/how-to/runbook.md#refundinstancedown
 
-      - alert: RefundDatabaseAway
+      - alert: RefundDatabaseDown
         expr: refund_database_up == 0
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} does not reach its database: it accepts and moves no refund"
-          runbook: docs/how-to/runbook.md#refunddatabaseaway
+          runbook: docs/how-to/runbook.md#refunddatabasedown
 
       # While no refund is due, no other alert shows that sends are stopped.
       - alert: RefundRecoveryMode
@@ -47,15 +47,15 @@ groups:
 
       # The metric appears after two minutes without a send. The cause is no label, so a change of cause does not restart the wait.
       # A stuck batch has no provider.
-      - alert: RefundsStandingStill
-        expr: max by (provider) (refund_standstill) > 0
+      - alert: RefundsStalled
+        expr: max by (provider) (refund_stall) > 0
         for: 1m
         labels: {severity: page}
         annotations:
           summary: >-
             {{ if $labels.provider }}Refunds at {{ $labels.provider }} are due, and none is being sent{{ else }}A batch makes no progress{{ end }}:
-            {{ with printf "refund_standstill{provider='%s'}" $labels.provider | query }}{{ . | first | label "cause" }}{{ end }}
-          runbook: docs/how-to/runbook.md#refundsstandingstill
+            {{ with printf "refund_stall{provider='%s'}" $labels.provider | query }}{{ . | first | label "cause" }}{{ end }}
+          runbook: docs/how-to/runbook.md#refundsstalled
 
       # Finds a single refund that is left behind. During a backlog and for an hour after it, refunds may be up to a day old.
       # A provider that takes days to refund needs longer times of its own.
@@ -76,7 +76,7 @@ groups:
             sum by (provider, kind) (rate(refund_provider_calls_seconds_count{outcome=~"unknown|not_sent|not_shown"}[5m]))
             / sum by (provider, kind) (rate(refund_provider_calls_seconds_count[5m]))
           ) > 0.5
-          unless on (provider) refund_standstill
+          unless on (provider) refund_stall
         for: 10m
         labels: {severity: page}
         annotations:
@@ -85,7 +85,7 @@ groups:
 
       # A pause while no refund is due.
       - alert: RefundProviderPaused
-        expr: max by (provider) (refund_provider_paused) == 1 unless on (provider) refund_standstill
+        expr: max by (provider) (refund_provider_paused) == 1 unless on (provider) refund_stall
         for: 15m
         labels: {severity: page}
         annotations:
@@ -150,18 +150,18 @@ groups:
           summary: "{{ $value }} refunds were reported as paid, but the money that paid them no longer counts"
           runbook: docs/how-to/runbook.md#refundnotpaid
 
-      - alert: RefundBookingDiffers
-        expr: max(refund_review_open{reason="booking_differs"}) > 0
+      - alert: RefundRecordMismatch
+        expr: max(refund_review_open{reason="recorded_refund_mismatch"}) > 0
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} refunds were paid otherwise than their callers were told"
-          runbook: docs/how-to/runbook.md#refundbookingdiffers
+          runbook: docs/how-to/runbook.md#refundrecordmismatch
 
       - alert: RefundEvidenceUnconfirmed
-        expr: max(refund_review_open{reason=~"hint_unproven|payment_unread"}) > 0
+        expr: max(refund_review_open{reason=~"report_unconfirmed|payment_unread"}) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} reports of money were neither confirmed nor refuted by a look-up"
+          summary: "{{ $value }} reports of money were neither confirmed nor refuted by a lookup"
           runbook: docs/how-to/runbook.md#refundevidenceunconfirmed
 
       # Every transfer waits for its approval for a while.
@@ -235,7 +235,7 @@ groups:
           runbook: docs/how-to/runbook.md#refundrequestsunsigned
 
       - alert: RefundRequestAltered
-        expr: sum(increase(refund_calls_refused_total{why="request_invalid"}[1h])) > 0
+        expr: sum(increase(refund_calls_rejected_total{why="request_invalid"}[1h])) > 0
         labels: {severity: page}
         annotations:
           summary: "A stored request differs from its refund, or a request cannot be built"

@@ -21,11 +21,11 @@ async function call(method, path, key, json) {
       params: ['created', 'nonce', 'keyid', 'alg'],
       paramValues: { nonce: randomUUID() },
     }, { method, url: REFUND_FENCE_URL + path, headers });
-    const reply = await fetch(request.url, { ...request, body, signal: AbortSignal.timeout(10_000) })
+    const response = await fetch(request.url, { ...request, body, signal: AbortSignal.timeout(10_000) })
       .catch((error) => ({ status: 503, statusText: error.message }));
-    if (reply.ok) return reply.json();
-    if (reply.status < 500 && reply.status !== 429) throw new Error(await reply.text()); // docs/how-to/http-api.md says what to do
-    console.error('no answer yet:', reply.status, reply.statusText);
+    if (response.ok) return response.json();
+    if (response.status < 500 && response.status !== 429) throw new Error(await response.text()); // docs/how-to/http-api.md says what to do
+    console.error('no answer yet:', response.status, response.statusText);
     await setTimeout(1000);
   }
 }

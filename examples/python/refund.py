@@ -35,8 +35,8 @@ def call(method, path, key=None, body=None):
             body=data,
         )
         try:
-            with urllib.request.urlopen(urllib.request.Request(request.url, data, headers, method=method), timeout=10) as reply:
-                return json.load(reply)
+            with urllib.request.urlopen(urllib.request.Request(request.url, data, headers, method=method), timeout=10) as response:
+                return json.load(response)
         except OSError as error:
             if isinstance(error, urllib.error.HTTPError) and error.code < 500 and error.code != 429:
                 sys.exit(error.read().decode())  # docs/how-to/http-api.md says what to do for each code

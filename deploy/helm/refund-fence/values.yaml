@@ -1,4 +1,4 @@
-# docs/how-to/deploy.md has an example. No value of this file is a secret. values.schema.json refuses any value that is not listed here.
+# docs/how-to/deploy.md has an example. No value of this file is a secret. values.schema.json rejects any value that is not listed here.
 
 image:
   # Required. No image is published: build deploy/Dockerfile and push it to your registry.
@@ -111,7 +111,7 @@ startupProbe:
   periodSeconds: 3
   failureThreshold: 60
 # Liveness fails if a background task hangs or keeps crashing (docs/how-to/operate.md).
-# It does not depend on MySQL or Temporal: a restart would lose the providers' replies that wait for the database.
+# It does not depend on MySQL or Temporal: a restart would lose the providers' responses that wait for the database.
 livenessProbe:
   httpGet: {path: /actuator/health/liveness, port: management}
   timeoutSeconds: 5

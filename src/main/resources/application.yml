@@ -104,7 +104,7 @@ logging:
       console: logstash
   level:
     root: warn
-    # After a refused start it only logs a stack trace about the failed shutdown.
+    # After a rejected start it only logs a stack trace about the failed shutdown.
     org.springframework.boot.SpringApplication: error
     # It repeats why a start failed.
     org.springframework.boot.web.server.servlet.context: error

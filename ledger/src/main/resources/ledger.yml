@@ -39,7 +39,7 @@ spring:
       auto-commit: false
       transaction-isolation: TRANSACTION_READ_COMMITTED
       data-source-properties:
-        # Both time-outs are unlimited by default. socketTimeout exceeds the lock wait, which must not look like an outage.
+        # Both timeouts are unlimited by default. socketTimeout exceeds the lock wait, which must not look like an outage.
         connectTimeout: 3000
         socketTimeout: 10000
         sessionVariables: innodb_lock_wait_timeout=2

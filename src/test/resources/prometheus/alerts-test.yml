@@ -9,7 +9,7 @@ tests:
       - {series: 'up{job="refunds",instance="a"}', values: '0x600'}
       - {series: 'refund_database_up{instance="a"}', values: '0x600'}
       - {series: 'refund_recovery_mode{instance="a"}', values: '1x600'}
-      - {series: 'refund_standstill{instance="a",provider="stripe",cause="unknown"}', values: '1x600'}
+      - {series: 'refund_stall{instance="a",provider="stripe",cause="unknown"}', values: '1x600'}
       - {series: 'refund_oldest_open_age_seconds{instance="a",provider="ledger"}', values: '4000x600'}
       - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="send",outcome="unknown"}', values: '0+10x600'}
       - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="send",outcome="succeeded"}', values: '0+5x600'}
@@ -18,9 +18,9 @@ tests:
       - {series: 'refund_review_open{instance="a",reason="outcome_unknown"}', values: '2x600'}
       - {series: 'refund_review_open{instance="b",reason="outcome_unknown"}', values: '2x600'}
       - {series: 'refund_review_open{instance="a",reason="succeeded_after_failed"}', values: '1x600'}
-      - {series: 'refund_review_open{instance="a",reason="hint_unproven"}', values: '0x560 1x40'}
+      - {series: 'refund_review_open{instance="a",reason="report_unconfirmed"}', values: '0x560 1x40'}
       - {series: 'refund_review_open{instance="a",reason="not_paid_after_all"}', values: '0x560 1x40'}
-      - {series: 'refund_review_open{instance="a",reason="booking_differs"}', values: '0x560 1x40'}
+      - {series: 'refund_review_open{instance="a",reason="recorded_refund_mismatch"}', values: '0x560 1x40'}
       - {series: 'refund_review_open{instance="a",reason="exceeds_captured"}', values: '0x560 1x40'}
       - {series: 'refund_review_open{instance="a",reason="transfer_unapproved"}', values: '1x600'}
       - {series: 'refund_review_open{instance="a",reason="paid_twice"}', values: '0x400 1x200'}
@@ -29,7 +29,7 @@ tests:
       - {series: 'refund_batch_lines_unpaid{instance="a"}', values: '260x600'}
       - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
       - {series: 'refund_requests_total{instance="a",answer="signature_missing"}', values: '0x560 1x40'}
-      - {series: 'refund_calls_refused_total{instance="a",why="request_invalid"}', values: '0x560 1x40'}
+      - {series: 'refund_calls_rejected_total{instance="a",why="request_invalid"}', values: '0x560 1x40'}
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
       - {series: 'refund_health_down{instance="a",component="settings"}', values: '1x600'}
       - {series: 'refund_temporal_certificate_expiring{instance="a"}', values: '1x600'}
@@ -42,34 +42,34 @@ tests:
   # Sends stop at minute 0, and the metric appears 2:15 later. The cause changes meanwhile. One alert fires, and not three.
   - interval: 15s
     input_series:
-      - {series: 'refund_standstill{instance="a",provider="stripe",cause="provider_unreachable"}', values: '_x9 1x2 stale'}
-      - {series: 'refund_standstill{instance="a",provider="stripe",cause="paused"}', values: '_x12 1x300'}
+      - {series: 'refund_stall{instance="a",provider="stripe",cause="provider_unreachable"}', values: '_x9 1x2 stale'}
+      - {series: 'refund_stall{instance="a",provider="stripe",cause="paused"}', values: '_x12 1x300'}
       - {series: 'refund_provider_paused{instance="a",provider="stripe"}', values: '0x11 1x300'}
       - {series: 'refund_oldest_open_age_seconds{instance="a",provider="stripe"}', values: '0+15x312'}
       - {series: 'refund_queue_wait_seconds{instance="a",provider="stripe"}', values: '0+15x312'}
     alert_rule_test:
       - eval_time: 3m15s
-        alertname: RefundsStandingStill
+        alertname: RefundsStalled
         exp_alerts:
           - exp_labels: {provider: stripe, severity: page}
             exp_annotations:
               summary: "Refunds at stripe are due, and none is being sent: paused"
-              runbook: docs/how-to/runbook.md#refundsstandingstill
+              runbook: docs/how-to/runbook.md#refundsstalled
     promql_expr_test:
       - {expr: 'count(ALERTS)', eval_time: 75m, exp_samples: [{labels: '{}', value: 1}]}
 
   # A stuck batch has no provider.
   - interval: 15s
     input_series:
-      - {series: 'refund_standstill{instance="a",cause="batch_stuck"}', values: '1x20'}
+      - {series: 'refund_stall{instance="a",cause="batch_stuck"}', values: '1x20'}
     alert_rule_test:
       - eval_time: 2m
-        alertname: RefundsStandingStill
+        alertname: RefundsStalled
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: "A batch makes no progress: batch_stuck"
-              runbook: docs/how-to/runbook.md#refundsstandingstill
+              runbook: docs/how-to/runbook.md#refundsstalled
 
   # A backlog moves at the provider's limit for two hours, and its last refunds stay pending for a quarter of an hour.
   # One of them is then left behind.

@@ -35,8 +35,8 @@ class StripeRefund:
     def call(query, form, headers):
         headers["Authorization"] = "Bearer sk_test_shop"
         request = urllib.request.Request(os.environ["STRIPE_URL"] + "/v1/refunds" + query, form, headers)
-        with urllib.request.urlopen(request, timeout=60) as reply:
-            return json.load(reply)
+        with urllib.request.urlopen(request, timeout=60) as response:
+            return json.load(response)
 
     @staticmethod
     def create(idempotency_key=None, **fields):
@@ -68,7 +68,7 @@ class Handler(BaseHTTPRequestHandler):
         except TypeError:
             status, result = 502, {"code": "type_error"}
         except OSError:
-            status, result = 502, {"code": "no_reply"}
+            status, result = 502, {"code": "no_response"}
         body = json.dumps(result).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))

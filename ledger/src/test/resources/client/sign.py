@@ -82,7 +82,7 @@ debit("pay-1").sign(nonce=nonce).send("signed")
 debit("pay-2").sign(nonce=nonce).send("nonce_again_on_the_same_path")
 Request("POST", REFUNDS, "refund-1", money(ref_tx="pay-1")).sign(nonce=nonce).send("same_nonce_on_another_path")
 debit("pay-1").sign().send("sent_again_under_a_new_signature")
-Request("GET", DEBITS + "/pay-1/refunds?limit=1").sign().send("look_up_with_a_query")
+Request("GET", DEBITS + "/pay-1/refunds?limit=1").sign().send("lookup_with_a_query")
 
 changed = debit("pay-3").sign()
 changed.body = changed.body.replace(b"100", b"101")

@@ -94,8 +94,8 @@ CREATE TABLE refund_jobs (
     -- The amount that the caller was told is paid. The currency is null unless it differs from the requested one.
     moved_minor        BIGINT       NULL,
     moved_currency     CHAR(3)      NULL,
-    -- refused: the request was rejected at intake. ended_unpaid: the caller was at some time told that the refund is not paid.
-    refused            BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- rejected: the request was rejected at intake. ended_unpaid: the caller was at some time told that the refund is not paid.
+    rejected            BOOLEAN      NOT NULL DEFAULT FALSE,
     ended_unpaid       BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at         DATETIME(6)  NOT NULL,
     updated_at         DATETIME(6)  NOT NULL,
@@ -104,7 +104,7 @@ CREATE TABLE refund_jobs (
     -- The refund has succeeded or was never sent, and was never reported as unpaid. If its payment has only ordinary refunds,
     -- the rules read such refunds as one sum, and not row by row.
     summed             BOOLEAN /* [jooq ignore start] */ GENERATED ALWAYS AS (
-        NOT refused AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
+        NOT rejected AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
     -- Lets a batch count its refunds from an index alone (BatchRefunds). No rule reads it.
     batch_status       VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (CASE
         WHEN batch_id IS NULL THEN NULL
@@ -241,7 +241,7 @@ CREATE TABLE payments (
     -- The requested amounts of its open refunds, the outflows of its succeeded refunds, and all other outflows (PaymentBooks).
     reserved_minor      BIGINT       NOT NULL DEFAULT 0,
     refunded_minor      BIGINT       NOT NULL DEFAULT 0,
-    outside_minor       BIGINT       NOT NULL DEFAULT 0,
+    external_minor       BIGINT       NOT NULL DEFAULT 0,
     -- By how much these three exceed captured_minor. Money that has already left is recorded even if it is too much.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
     -- The most that the provider refunds in total, such as 55.00 if a voucher paid 25.00 of 80.00; null if it has shown no such limit.
@@ -264,7 +264,7 @@ CREATE TABLE payments (
     CONSTRAINT ck_payments_captured CHECK (captured_minor > 0),
     CONSTRAINT ck_payments_no_negative_part CHECK (reserved_minor >= 0 AND refunded_minor >= 0 AND excess_minor >= 0),
     CONSTRAINT ck_payments_not_over_refunded CHECK
-        (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
+        (external_minor >= 0 AND reserved_minor + refunded_minor + external_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
@@ -332,7 +332,7 @@ CREATE TABLE outflows (
     watched             BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The fencing token of its lookups: each claim and each change raises it, which discards older lookups' results.
     attempt             BIGINT       NOT NULL DEFAULT 0,
-    next_look_up_at     DATETIME(6)  NULL,
+    next_lookup_at     DATETIME(6)  NULL,
 
     -- The provider had made it by this time; null if unknown. For a late report this is earlier than counted_at.
     created_no_later_than DATETIME(6)  NULL,
@@ -352,7 +352,7 @@ CREATE TABLE outflows (
 CREATE INDEX ix_outflows_payment ON outflows (caller, payment_id, job_id);
 CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
 CREATE INDEX ix_outflows_reversed ON outflows (reversed_at);
-CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_up_at);
+CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_lookup_at);
 -- Finds the outflows that were reported before their payment was registered, and by amount those that name no payment.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, caller, amount_minor);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);

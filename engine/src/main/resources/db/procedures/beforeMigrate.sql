@@ -1,7 +1,7 @@
 -- Each procedure erases the text of one row that may be personal (docs/how-to/retention.md). PersonalContent chooses the rows.
 --
 -- A procedure runs with the rights of the migration user, who creates it. So the application's user needs no UPDATE on these
--- columns: it can erase a provider's reply, but cannot replace the reply with another, or change an amount.
+-- columns: it can erase a provider's response, but cannot replace the response with another, or change an amount.
 --
 -- This file runs before every migration, because a dump leaves procedures out by default.
 -- An existing procedure is replaced only if another user created it (see Schema). To change one, give it a new name; the previous build

@@ -1,7 +1,7 @@
 package dev.refundfence.app;
 
 import dev.refundfence.app.settings.SettingsCheck;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import java.util.List;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -20,7 +20,7 @@ public class Application {
         application.addInitializers(context -> {
             List<String> errors = SettingsCheck.validate(SettingsCheck.settingsOf(context.getEnvironment()));
             if (!errors.isEmpty()) {
-                throw StartRefusedException.wrongConfiguration(errors);
+                throw StartupException.wrongConfiguration(errors);
             }
         });
         application.run(args);

@@ -8,14 +8,14 @@ import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -40,7 +40,7 @@ public record RefundActivitiesImpl(
     }
 
     @Override
-    public AcceptAnswer accept(RefundRequest request) {
+    public IntakeResult accept(RefundRequest request) {
         return StepRunner.run("accept", () -> requests.accept(request));
     }
 
@@ -49,13 +49,13 @@ public record RefundActivitiesImpl(
         return StepRunner.run("cancel", () -> {
             try {
                 return switch (withdrawals.cancelFromWorkflow(key)) {
-                    case CancelAnswer.AlreadyBegun sent -> CancelResult.TOO_LATE;
-                    case CancelAnswer.Closed closed -> CancelResult.TOO_LATE;
-                    case CancelAnswer.InProgress busy -> CancelResult.TRY_LATER;
-                    case CancelAnswer.Cancelled cancelled -> CancelResult.CANCELLED;
-                    case CancelAnswer.CancelledBeforeRequest successor -> CancelResult.CANCELLED;
+                    case CancellationResult.AlreadySent sent -> CancelResult.TOO_LATE;
+                    case CancellationResult.Closed closed -> CancelResult.TOO_LATE;
+                    case CancellationResult.InProgress busy -> CancelResult.TRY_LATER;
+                    case CancellationResult.Cancelled cancelled -> CancelResult.CANCELLED;
+                    case CancellationResult.CancelledBeforeRequest successor -> CancelResult.CANCELLED;
                     // A restore may have lost a refund that was paid.
-                    case CancelAnswer.NotFound lost -> CancelResult.TOO_LATE;
+                    case CancellationResult.NotFound lost -> CancelResult.TOO_LATE;
                 };
             } catch (RecoveryModeException noCancelsNow) {
                 // Not retried here, because the run must keep looking its refund up during recovery.
@@ -72,7 +72,7 @@ public record RefundActivitiesImpl(
     }
 
     @Override
-    public ClaimAnswer claim(RefundKey key, UUID claimId) {
+    public ClaimResult claim(RefundKey key, UUID claimId) {
         return StepRunner.run(
                 "claim", () -> claims.claim(key, claimId, admissions).withDeskUrl(desk.urlOf(key)));
     }
@@ -91,27 +91,27 @@ public record RefundActivitiesImpl(
     }
 
     @Override
-    public WriteAnswer complete(Fence fence) {
+    public WriteResult complete(Fence fence) {
         return StepRunner.run("complete", () -> steps.write(fence, Verdict.COMPLETE));
     }
 
     @Override
-    public WriteAnswer reschedule(Fence fence) {
+    public WriteResult reschedule(Fence fence) {
         return StepRunner.run("reschedule", () -> steps.write(fence, Verdict.RESCHEDULE));
     }
 
     @Override
-    public WriteAnswer fail(Fence fence) {
+    public WriteResult fail(Fence fence) {
         return StepRunner.run("fail", () -> steps.write(fence, Verdict.FAIL));
     }
 
     @Override
-    public WriteAnswer closeAsPaidAnotherWay(Fence fence) {
+    public WriteResult closeAsPaidAnotherWay(Fence fence) {
         return StepRunner.run("closeAsPaidAnotherWay", () -> steps.write(fence, Verdict.PAID_ANOTHER_WAY));
     }
 
     @Override
-    public WriteAnswer manualReview(Fence fence) {
+    public WriteResult manualReview(Fence fence) {
         return StepRunner.run("manualReview", () -> steps.write(fence, Verdict.MANUAL_REVIEW));
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult.Rejected;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RequestSigner;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class RequestVerifier {
 
     /** Returns null if the request is authentic. Its caller and key must be valid, and it must have passed {@link #decrypt}. */
     @Nullable
-    Refused verify(RefundRequest request) {
+    Rejected verify(RefundRequest request) {
         if (request.signature() == null && request.encryptedText() == null) {
             return verifyUnsigned(request);
         }
@@ -34,22 +34,22 @@ public final class RequestVerifier {
                 && signersOf(request).stream().anyMatch(signer -> signer.hasSigned(request))) {
             return null;
         }
-        return new Refused(
-                RefusalCode.SIGNATURE_INVALID,
+        return new Rejected(
+                RejectionCode.SIGNATURE_INVALID,
                 "signature: it does not match this request under any of refunds.callers." + request.caller()
                         + ".secrets. Check the caller and the secret, and sign exactly the fields that you send, without nulls");
     }
 
-    private @Nullable Refused verifyUnsigned(RefundRequest request) {
+    private @Nullable Rejected verifyUnsigned(RefundRequest request) {
         if (!trustsNamespace) {
-            return new Refused(
-                    RefusalCode.SIGNATURE_MISSING,
+            return new Rejected(
+                    RejectionCode.SIGNATURE_MISSING,
                     "signature: this installation requires one. Sign the request as docs/reference/workflow.md shows");
         }
         return signers.containsKey(request.caller())
                 ? null
-                : new Refused(
-                        RefusalCode.BODY_INVALID,
+                : new Rejected(
+                        RejectionCode.BODY_INVALID,
                         "caller: " + request.caller()
                                 + " is not configured. Use one of the names under refunds.callers");
     }

@@ -11,7 +11,7 @@ import org.slf4j.MDC;
 
 /**
  * Runs an activity with the refund's id in the log context, and maps database failures to Temporal failure types. Temporal then retries a
- * database step, which is safe because each step is idempotent, or is refused once its claim on the refund has been replaced.
+ * database step, which is safe because each step is idempotent, or is rejected once its claim on the refund has been replaced.
  */
 final class StepRunner {
 

@@ -18,14 +18,14 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInf
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
-import dev.refundfence.provider.Reply;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.workflow.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
@@ -85,10 +85,10 @@ class RefundActivitiesTest {
 
     @Test
     void accepted_refund_has_a_desk_link() {
-        var accepted = (AcceptAnswer.Accepted)
+        var accepted = (IntakeResult.Accepted)
                 activities.accept(RefundRequest.of("shop", "r-1", store.payment(), 1500, "EUR"));
 
-        ClaimAnswer claim = activities.claim(store.rows.key(accepted.refund().jobId()), UUID.randomUUID());
+        ClaimResult claim = activities.claim(store.rows.key(accepted.refund().jobId()), UUID.randomUUID());
 
         assertThat(claim.refund().amount()).isEqualTo(new Money(1500, "EUR"));
         assertThat(claim.deskUrl()).isEqualTo("/desk/shop/r-1");
@@ -104,8 +104,8 @@ class RefundActivitiesTest {
     void only_the_verdicts_activity_writes(OutcomeKind response, Verdict verdict, RefundState state) {
         Fence fence = store.held();
         provider.answersNext(send -> new ProviderResult(
-                OutcomeColumns.toOutcome(response, "re_1", "words", null, false), new Reply("200", null, "{}")));
-        Map<Verdict, Function<Fence, WriteAnswer>> writes = new EnumMap<>(Map.of(
+                OutcomeColumns.toOutcome(response, "re_1", "words", null, false), new Response("200", null, "{}")));
+        Map<Verdict, Function<Fence, WriteResult>> writes = new EnumMap<>(Map.of(
                 Verdict.COMPLETE, activities::complete,
                 Verdict.RESCHEDULE, activities::reschedule,
                 Verdict.FAIL, activities::fail,
@@ -114,12 +114,12 @@ class RefundActivitiesTest {
 
         assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(verdict);
 
-        Function<Fence, WriteAnswer> matching = writes.remove(verdict);
-        for (Function<Fence, WriteAnswer> other : writes.values()) {
-            assertThat(other.apply(fence)).isEqualTo(WriteAnswer.verdictChanged(verdict));
+        Function<Fence, WriteResult> matching = writes.remove(verdict);
+        for (Function<Fence, WriteResult> other : writes.values()) {
+            assertThat(other.apply(fence)).isEqualTo(WriteResult.verdictChanged(verdict));
         }
         assertThat(stateOf(fence)).isEqualTo(RefundState.RUNNING);
-        assertThat(matching.apply(fence).result()).isEqualTo(WriteAnswer.Result.APPLIED);
+        assertThat(matching.apply(fence).result()).isEqualTo(WriteResult.Result.APPLIED);
         assertThat(stateOf(fence)).isEqualTo(state);
     }
 
@@ -139,14 +139,14 @@ class RefundActivitiesTest {
         store.takenOver(fence);
 
         assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(Verdict.SUPERSEDED);
-        assertThat(activities.reschedule(fence)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(activities.reschedule(fence)).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(provider.requests()).isEmpty();
     }
 
     @Test
     void lost_response_is_reconciled() {
         Fence send = store.held();
-        provider.losesNextReply();
+        provider.losesNextResponse();
         assertThat(activities.send(send, PERMITS).verdict()).isEqualTo(Verdict.RESCHEDULE);
         assertThat(activities.reschedule(send).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
         store.rows.isDue(send.jobId());
@@ -203,7 +203,7 @@ class RefundActivitiesTest {
         database.loseNextAnswerTo("commit");
 
         assertRetryableFailure(() -> activities.reschedule(fence), "CommitUnknown");
-        assertThat(activities.reschedule(fence).result()).isEqualTo(WriteAnswer.Result.ALREADY_APPLIED);
+        assertThat(activities.reschedule(fence).result()).isEqualTo(WriteResult.Result.ALREADY_APPLIED);
     }
 
     @Test

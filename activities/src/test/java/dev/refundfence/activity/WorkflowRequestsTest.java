@@ -9,8 +9,8 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RejectedRequests;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RequestSigner;
 import java.util.List;
@@ -50,8 +50,8 @@ class WorkflowRequestsTest {
 
     @Test
     void unsigned_request_needs_a_trusted_namespace() {
-        assertRejected(requiringSignatures.accept(request), RefusalCode.SIGNATURE_MISSING, "signature");
-        assertThat(trustingNamespace.accept(request)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertRejected(requiringSignatures.accept(request), RejectionCode.SIGNATURE_MISSING, "signature");
+        assertThat(trustingNamespace.accept(request)).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @Test
@@ -59,11 +59,11 @@ class WorkflowRequestsTest {
         var second = new RefundRequest(
                 "shop", key + "-2", payment, 500L, "EUR", "broken", null, null, null, null, null, null);
 
-        assertThat(requiringSignatures.accept(OLD_SECRET.sign(request))).isInstanceOf(AcceptAnswer.Accepted.class);
-        AcceptAnswer accepted = requiringSignatures.accept(NEW_SECRET.sign(second));
+        assertThat(requiringSignatures.accept(OLD_SECRET.sign(request))).isInstanceOf(IntakeResult.Accepted.class);
+        IntakeResult accepted = requiringSignatures.accept(NEW_SECRET.sign(second));
 
         assertThat(STORE.rows
-                        .job(((AcceptAnswer.Accepted) accepted).refund().jobId())
+                        .job(((IntakeResult.Accepted) accepted).refund().jobId())
                         .getReason())
                 .isEqualTo("broken");
     }
@@ -72,37 +72,37 @@ class WorkflowRequestsTest {
     void wrong_signature_is_always_rejected() {
         for (RefundRequest forged :
                 List.of(WRONG_SECRET.sign(request), WRONG_SECRET.sign(withText("encrypted", null)))) {
-            assertRejected(requiringSignatures.accept(forged), RefusalCode.SIGNATURE_INVALID, "signature");
-            assertRejected(trustingNamespace.accept(forged), RefusalCode.SIGNATURE_INVALID, "signature");
+            assertRejected(requiringSignatures.accept(forged), RejectionCode.SIGNATURE_INVALID, "signature");
+            assertRejected(trustingNamespace.accept(forged), RejectionCode.SIGNATURE_INVALID, "signature");
         }
-        assertThat(requiringSignatures.accept(NEW_SECRET.sign(request))).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(requiringSignatures.accept(NEW_SECRET.sign(request))).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @Test
     void unknown_caller_is_always_rejected() {
         RefundRequest unknown = RefundRequest.of("other-shop", key, payment, 1500, "EUR");
 
-        assertRejected(trustingNamespace.accept(unknown), RefusalCode.BODY_INVALID, "caller");
+        assertRejected(trustingNamespace.accept(unknown), RejectionCode.BODY_INVALID, "caller");
         assertRejected(
-                requiringSignatures.accept(NEW_SECRET.sign(unknown)), RefusalCode.SIGNATURE_INVALID, "signature");
+                requiringSignatures.accept(NEW_SECRET.sign(unknown)), RejectionCode.SIGNATURE_INVALID, "signature");
     }
 
     @Test
     void fields_are_validated_before_the_signature() {
         RefundRequest invalid = RefundRequest.of("shop", key, payment, 1500, "euro");
 
-        assertRejected(requiringSignatures.accept(invalid), RefusalCode.BODY_INVALID, "currency");
-        assertRejected(requiringSignatures.accept(WRONG_SECRET.sign(invalid)), RefusalCode.BODY_INVALID, "currency");
+        assertRejected(requiringSignatures.accept(invalid), RejectionCode.BODY_INVALID, "currency");
+        assertRejected(requiringSignatures.accept(WRONG_SECRET.sign(invalid)), RejectionCode.BODY_INVALID, "currency");
     }
 
     @Test
     void only_an_exact_repeat_needs_no_signature() {
         requiringSignatures.accept(NEW_SECRET.sign(request));
 
-        assertThat(requiringSignatures.accept(request)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(requiringSignatures.accept(request)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
         assertRejected(
                 requiringSignatures.accept(RefundRequest.of("shop", key, payment, 9, "EUR")),
-                RefusalCode.SIGNATURE_MISSING,
+                RejectionCode.SIGNATURE_MISSING,
                 "signature");
     }
 
@@ -129,8 +129,8 @@ class WorkflowRequestsTest {
     void rejects_an_amount_out_of_range(long amount) {
         RefundRequest invalid = RefundRequest.of("shop", key, payment, amount, "EUR");
 
-        assertRejected(trustingNamespace.accept(invalid), RefusalCode.AMOUNT_INVALID, "amount_minor");
-        assertRejected(requiringSignatures.accept(invalid), RefusalCode.SIGNATURE_MISSING, "signature");
+        assertRejected(trustingNamespace.accept(invalid), RejectionCode.AMOUNT_INVALID, "amount_minor");
+        assertRejected(requiringSignatures.accept(invalid), RejectionCode.SIGNATURE_MISSING, "signature");
     }
 
     @Test
@@ -138,15 +138,15 @@ class WorkflowRequestsTest {
         String text = "\0 \ud800 \ud83d\ude00";
         RefundRequest unusual = withText(text, Map.of(text, text, "long", "x".repeat(1_500_000)));
 
-        assertThat(requiringSignatures.accept(NEW_SECRET.sign(unusual))).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(requiringSignatures.accept(NEW_SECRET.sign(unusual))).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     private RefundRequest withText(String reason, Map<String, String> metadata) {
         return new RefundRequest("shop", key, payment, 1500L, "EUR", reason, metadata, null, null, null, null, null);
     }
 
-    private static void assertRejected(AcceptAnswer result, RefusalCode code, String field) {
-        assertThat(result).isInstanceOfSatisfying(AcceptAnswer.Refused.class, rejected -> {
+    private static void assertRejected(IntakeResult result, RejectionCode code, String field) {
+        assertThat(result).isInstanceOfSatisfying(IntakeResult.Rejected.class, rejected -> {
             assertThat(rejected.code()).isEqualTo(code);
             assertThat(rejected.message()).startsWith(field);
         });

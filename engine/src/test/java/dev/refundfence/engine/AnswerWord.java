@@ -3,11 +3,11 @@ package dev.refundfence.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.WriteResult;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -17,12 +17,12 @@ public final class AnswerWord {
 
     public static String of(Object answer) {
         return switch (answer) {
-            case ClaimAnswer claim -> claim.result().word();
-            case WriteAnswer write -> write.result().word();
-            case BeginAnswer.Superseded stale -> "superseded";
-            case BeginAnswer.AlreadyBegun copy -> "already_begun";
-            case BeginAnswer.Refused refused -> refused.reason().word();
-            case ResolutionAnswer.Applied applied when applied.alreadyApplied() -> "already_applied";
+            case ClaimResult claim -> claim.result().word();
+            case WriteResult write -> write.result().word();
+            case BeginCallResult.Superseded stale -> "superseded";
+            case BeginCallResult.AlreadySent copy -> "already_sent";
+            case BeginCallResult.Rejected rejected -> rejected.reason().word();
+            case ResolutionResult.Applied applied when applied.alreadyApplied() -> "already_applied";
             case FencedCalls.StoreOutcome stored -> stored.name().toLowerCase(Locale.ROOT);
             default ->
                 answer.getClass()
@@ -32,11 +32,11 @@ public final class AnswerWord {
         };
     }
 
-    /** Asserts that begin-call has refused for this reason, whatever its note says. */
-    public static Consumer<BeginAnswer> stoppedBy(StopReason reason) {
+    /** Asserts that begin-call has rejected for this reason, whatever its note says. */
+    public static Consumer<BeginCallResult> stoppedBy(StopReason reason) {
         return answer -> assertThat(answer)
                 .isInstanceOfSatisfying(
-                        BeginAnswer.Refused.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(reason));
+                        BeginCallResult.Rejected.class,
+                        rejected -> assertThat(rejected.reason()).isEqualTo(reason));
     }
 }

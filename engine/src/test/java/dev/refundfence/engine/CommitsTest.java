@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class CommitsTest {
     @Test
-    void accept_claim_begin_call_reply_and_complete_are_one_transaction_each() {
+    void accept_claim_begin_call_response_and_complete_are_one_transaction_each() {
         try (StoreFixture store = StoreFixture.shared();
                 MysqlLine line = new MysqlLine(store.server.hostAndPort());
                 StoreFixture observed = store.over(line)) {

@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 /** A data source that can lose one response after the server has done the work, or refuse connections. */
 public final class LossyDataSource {
     private final AtomicReference<String> armed = new AtomicReference<>();
-    private final AtomicInteger refusals = new AtomicInteger();
+    private final AtomicInteger rejections = new AtomicInteger();
     private final DataSource real;
 
     public LossyDataSource(DataSource real) {
@@ -25,9 +25,9 @@ public final class LossyDataSource {
         armed.set(method);
     }
 
-    /** Refuses the next {@code times} connections. */
+    /** Rejects the next {@code times} connections. */
     public void refuseConnections(int times) {
-        refusals.set(times);
+        rejections.set(times);
     }
 
     public DataSource dataSource() {
@@ -40,7 +40,7 @@ public final class LossyDataSource {
 
     private <T> T fake(Class<T> type, T target, UnaryOperator<Object> wrap) {
         InvocationHandler handler = (proxy, method, arguments) -> {
-            if (type == DataSource.class && refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            if (type == DataSource.class && rejections.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
                 throw new SQLException("the database is away", "08001");
             }
             Object result;

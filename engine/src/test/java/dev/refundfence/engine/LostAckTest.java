@@ -95,7 +95,7 @@ class LostAckTest {
                 job.getFirstSentAt() != null,
                 payment.getReservedMinor(),
                 payment.getRefundedMinor(),
-                payment.getOutsideMinor(),
+                payment.getExternalMinor(),
                 store.rows.openCases(job.getPaymentId()),
                 store.rows.count(OUTFLOWS, id),
                 store.rows.causes(id),

@@ -28,7 +28,7 @@ record ManyRows(StoreFixture store) {
                     "'ready', name, at + INTERVAL 1 DAY, 'provider'"),
             new Kind("top-up", "state, waits_for, next_run_at", "'ready', 'top_up', at + INTERVAL 1 DAY"),
             new Kind(
-                    "refused",
+                    "rejected",
                     "state, review_reason, waits_for",
                     "'manual_review', 'insufficient_balance', 'review_insufficient_balance'"),
             new Kind("returned", "state, provider_refund_id, closed_at, waits_for", "'returned', name, at, 'returned'"),
@@ -49,7 +49,7 @@ record ManyRows(StoreFixture store) {
             INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state, booked_at)
             SELECT provider, provider_account, 'refund', provider_refund_id, caller, payment_id, id, 'send', 'confirmed', closed_at
             @jobs AND state = 'succeeded'""", """
-            INSERT INTO outflows (provider, provider_account, kind, reference, provider_payment_id, source, state, next_look_up_at)
+            INSERT INTO outflows (provider, provider_account, kind, reference, provider_payment_id, source, state, next_lookup_at)
             SELECT 'other', provider_account, 'refund', operation_key, payment_id, 'event', 'reported', created_at
             @jobs AND waits_for = 'held_disputed'""", """
             INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome, is_proof,

@@ -78,7 +78,7 @@ public final class MysqlLine implements AutoCloseable {
         return unheardAnswer.isDone();
     }
 
-    /** Waits until the server has carried out, or refused, the statement at which the line was cut. */
+    /** Waits until the server has carried out, or rejected, the statement at which the line was cut. */
     public void awaitUnheardAnswer() {
         unheardAnswer.join();
     }

@@ -11,7 +11,7 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -19,7 +19,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
@@ -36,7 +36,7 @@ enum Operation {
     ACCEPT("accepted", "already_accepted"),
     CLAIM("claimed", "claimed"),
     TAKE_OVER("claimed", "claimed"),
-    BEGIN_CALL("begun", "already_begun"),
+    BEGIN_CALL("begun", "already_sent"),
     RECEIPT("in_time", "duplicate"),
     HEARD("in_time", "in_time"),
     COMPLETE("applied", "already_applied"),
@@ -172,7 +172,7 @@ enum Operation {
 
     private static Question approve(StoreFixture store) {
         Question proposal = propose(store);
-        long id = ((ResolutionAnswer.AwaitingApproval) proposal.ask().apply(store)).id();
+        long id = ((ResolutionResult.AwaitingApproval) proposal.ask().apply(store)).id();
         String effect = new Reviews(store.transactions)
                 .proposals(List.of(id))
                 .getFirst()
@@ -202,7 +202,7 @@ enum Operation {
                 "event-" + job,
                 new ProviderEvent.RefundRef(store.rows.job(job).getProviderKey(), null),
                 send -> says,
-                new Reply("OK", null, "{}"));
+                new Response("OK", null, "{}"));
         var source = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
         return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(source, event));
     }

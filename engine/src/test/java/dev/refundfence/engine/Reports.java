@@ -6,8 +6,8 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import java.util.List;
 import java.util.UUID;
 
@@ -51,7 +51,7 @@ public final class Reports {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(providerKey, told.providerRefundId()),
                 send -> told.outcome(),
-                new Reply(told.status().word(), told.amount(), "{}"),
+                new Response(told.status().word(), told.amount(), "{}"),
                 told);
         new EvidenceInbox(store.transactions).store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }

@@ -145,13 +145,13 @@ public final class Rows {
         return lane;
     }
 
-    /** The account's outflows whose look-up is due, the newest first. */
+    /** The account's outflows whose lookup is due, the newest first. */
     public List<Long> dueOutflows(String provider, String account) {
         return transactions.read(sql -> sql.select(OUTFLOWS.ID)
                 .from(OUTFLOWS)
                 .where(OUTFLOWS.PROVIDER.eq(provider), OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
-                .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(DatabaseClock.NOW))
-                .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.desc(), OUTFLOWS.ID.desc())
+                .and(OUTFLOWS.NEXT_LOOKUP_AT.le(DatabaseClock.NOW))
+                .orderBy(OUTFLOWS.NEXT_LOOKUP_AT.desc(), OUTFLOWS.ID.desc())
                 .fetch(OUTFLOWS.ID));
     }
 

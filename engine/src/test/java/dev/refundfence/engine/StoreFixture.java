@@ -35,10 +35,10 @@ import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -55,14 +55,14 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.time.Duration;
@@ -82,7 +82,7 @@ public final class StoreFixture implements AutoCloseable {
     public static final String LEDGER = "ledger";
     public static final String ACCOUNT = "default";
     public static final ProviderContract CONTRACT = new ProviderContract(
-            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
+            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_RESPONSE),
             new LookupPromise(
                     List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
             new TimeLimits(
@@ -90,7 +90,7 @@ public final class StoreFixture implements AutoCloseable {
             new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
             new Capabilities(false, true, Map.of("TWD", 0)));
 
-    /** So long that a slow machine refuses no call. */
+    /** So long that a slow machine rejects no call. */
     public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
 
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
@@ -226,7 +226,7 @@ public final class StoreFixture implements AutoCloseable {
         return new Claims(transactions, new Claims.Holder("worker-1", any -> lease), StoreFixture::account);
     }
 
-    /** For the ledger, with a time-out that no slow machine outlasts. */
+    /** For the ledger, with a timeout that no slow machine outlasts. */
     public static Admissions admissions(Transactions transactions, PermitBalances balances) {
         var ledger = new Admissions.Account(LEDGER, ACCOUNT, CONTRACT);
         return new Admissions(transactions, List.of(ledger), balances, Duration.ofHours(1), () -> true);
@@ -261,7 +261,7 @@ public final class StoreFixture implements AutoCloseable {
     public long accepted(String paymentId) {
         ValidRefundRequest request = request(paymentId, 1_500);
         long jobId =
-                ((AcceptAnswer.Accepted) acceptances.accept(request)).refund().jobId();
+                ((IntakeResult.Accepted) acceptances.accept(request)).refund().jobId();
         rows.remember(jobId, request.key());
         return jobId;
     }
@@ -279,17 +279,17 @@ public final class StoreFixture implements AutoCloseable {
                         + " ORDER BY a.n, b.n");
     }
 
-    public ClaimAnswer claim(long jobId) {
+    public ClaimResult claim(long jobId) {
         return claim(jobId, UUID.randomUUID());
     }
 
-    public ClaimAnswer claim(long jobId, UUID claimId) {
+    public ClaimResult claim(long jobId, UUID claimId) {
         return claims.claim(rows.key(jobId), claimId, null);
     }
 
     /** Claims it, for a send unless it was claimed before. */
     public Fence claimed(long jobId) {
-        ClaimAnswer answer = claim(jobId);
+        ClaimResult answer = claim(jobId);
         return Objects.requireNonNull(answer.fence(), answer::toString);
     }
 
@@ -311,12 +311,12 @@ public final class StoreFixture implements AutoCloseable {
         return claimed(lost.jobId());
     }
 
-    public BeginAnswer begin(Fence fence, NextAction kind) {
+    public BeginCallResult begin(Fence fence, NextAction kind) {
         return begin(calls, fence, kind);
     }
 
     /** Begins the call as a worker does. If a send needs a payment read, the read finds nothing wrong. */
-    public static BeginAnswer begin(FencedCalls calls, Fence fence, NextAction kind) {
+    public static BeginCallResult begin(FencedCalls calls, Fence fence, NextAction kind) {
         FencedCalls.PreparedRead prepared = kind == NextAction.SEND ? calls.prepareRead(fence) : null;
         return calls.begin(
                 fence,
@@ -332,25 +332,25 @@ public final class StoreFixture implements AutoCloseable {
         return new PaymentRead.Described(captured, null, false, PaymentRead.RefundCoverage.EXPLAINED);
     }
 
-    /** Stores the provider's reply to this claim's call. */
+    /** Stores the provider's response to this claim's call. */
     public FencedCalls.StoreOutcome answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
         return calls.store(callResult(fence, kind, outcome));
     }
 
-    /** Stores a call result without a reply, which leaves no observation. */
-    public FencedCalls.StoreOutcome endedWithoutReply(Fence fence, ProviderOutcome outcome) {
+    /** Stores a call result without a response, which leaves no observation. */
+    public FencedCalls.StoreOutcome endedWithoutResponse(Fence fence, ProviderOutcome outcome) {
         return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
-    /** Begins this claim's call, stores that reply, and writes. */
-    public WriteAnswer conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    /** Begins this claim's call, stores that response, and writes. */
+    public WriteResult conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
         begin(fence, kind);
         answered(fence, kind, outcome);
         return writes.write(fence);
     }
 
     /** Writes this decision about an open refund, whatever the evidence says. */
-    public WriteAnswer write(Fence fence, Decision decision) {
+    public WriteResult write(Fence fence, Decision decision) {
         return writes.force(fence, decision);
     }
 
@@ -366,7 +366,7 @@ public final class StoreFixture implements AutoCloseable {
         return jobId;
     }
 
-    /** A refund in review whose send was begun long ago and never answered. The look-up of its second claim found nothing. */
+    /** A refund in review whose send was begun long ago and never answered. The lookup of its second claim found nothing. */
     public ExpectedVersion inReview() {
         return inReview(payment());
     }
@@ -396,15 +396,15 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** A holder whose send was declined. A begun send can fail only after a stored decline. */
-    public Fence refused() {
+    public Fence rejected() {
         Fence fence = sending();
-        endedWithoutReply(fence, new Declined("card_gone"));
+        endedWithoutResponse(fence, new Declined("card_gone"));
         return fence;
     }
 
-    /** A refund that was sent and refused. */
+    /** A refund that was sent and rejected. */
     public ExpectedVersion closedAsFailed() {
-        Fence fence = refused();
+        Fence fence = rejected();
         write(fence, new Decision.Fail("card_gone"));
         return seen(fence, RefundState.FAILED);
     }
@@ -419,9 +419,9 @@ public final class StoreFixture implements AutoCloseable {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(rows.job(jobId).getProviderKey(), null),
                 send -> outcome,
-                new Reply(outcome.word(), null, "{}"));
+                new Response(outcome.word(), null, "{}"));
         var answer = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, isProof), event);
-        return ((EvidenceInbox.InboxAnswer.Matched) answer).observationId();
+        return ((EvidenceInbox.InboxResult.Matched) answer).observationId();
     }
 
     /** What an operator would see of this refund now. */
@@ -441,12 +441,12 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** Submits the proposal, and has Bob approve it if it waits for that. */
-    public ResolutionAnswer decide(Proposal proposal) {
-        ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE);
-        return answer instanceof ResolutionAnswer.AwaitingApproval(long id) ? approve(id, "bob") : answer;
+    public ResolutionResult decide(Proposal proposal) {
+        ResolutionResult answer = resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE);
+        return answer instanceof ResolutionResult.AwaitingApproval(long id) ? approve(id, "bob") : answer;
     }
 
-    public ResolutionAnswer approve(long proposal, String approver) {
+    public ResolutionResult approve(long proposal, String approver) {
         String effect = new Reviews(transactions)
                 .proposals(List.of(proposal))
                 .getFirst()
@@ -472,7 +472,7 @@ public final class StoreFixture implements AutoCloseable {
                 fence,
                 kind,
                 outcome,
-                new Reply("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
+                new Response("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
     }
 
     @Override

@@ -67,7 +67,7 @@ final class DatabaseCheck {
                         "counts changed rows instead of matched ones; is there a proxy in front of it?", null);
             }
         } catch (SQLException failure) {
-            throw startFailure("refuses a write: " + rootCauseSummary(failure), failure);
+            throw startFailure("rejects a write: " + rootCauseSummary(failure), failure);
         }
     }
 

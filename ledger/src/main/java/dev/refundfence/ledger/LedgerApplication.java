@@ -49,7 +49,7 @@ public class LedgerApplication {
         while (cause != null && !(cause instanceof LedgerStartException)) {
             cause = cause.getCause();
         }
-        return cause instanceof LedgerStartException refused ? refused : failed;
+        return cause instanceof LedgerStartException rejected ? rejected : failed;
     }
 
     /** Reads ledger.yml, not application.yml, because the ledger may share a class path with an application that has its own. */
@@ -57,6 +57,6 @@ public class LedgerApplication {
         return new SpringApplicationBuilder(LedgerApplication.class)
                 .web(type)
                 .properties("spring.config.name=ledger")
-                .initializers(context -> LedgerProperties.refuseUnknownOrMalformed(context.getEnvironment()));
+                .initializers(context -> LedgerProperties.rejectUnknownOrMalformed(context.getEnvironment()));
     }
 }

@@ -18,7 +18,7 @@ import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.ledger.book.Bookkeeper;
 import dev.refundfence.ledger.book.LedgerAudit;
 import dev.refundfence.ledger.book.LedgerTransactions;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.WebhookEvents;
 import dev.refundfence.sql.DatabaseWait;
@@ -44,7 +44,7 @@ import org.springframework.web.servlet.config.annotation.ContentNegotiationConfi
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** The ledger's beans: booking, request authentication, webhook delivery and the database checks at start-up. */
+/** The ledger's beans: booking, request authentication, webhook delivery and the database checks at startup. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LedgerProperties.class)
 @EnableScheduling

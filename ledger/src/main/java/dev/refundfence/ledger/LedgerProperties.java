@@ -75,12 +75,12 @@ record LedgerProperties(
     record ValidatedSettings(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
 
     /** Throws a {@link LedgerStartException} that lists every unknown name, and every value of the wrong form, if there are any. */
-    static void refuseUnknownOrMalformed(ConfigurableEnvironment environment) {
+    static void rejectUnknownOrMalformed(ConfigurableEnvironment environment) {
         ServiceLinks.hide(environment, "ledger");
         var binder = new StrictBinder(Binder.get(environment));
         binder.bind("ledger", LedgerProperties.class);
         Set<String> variables = Set.of("LEDGER_DB_URL", "LEDGER_DB_USER", "LEDGER_DB_PASSWORD");
-        binder.refuseUnknown(new KnownSettings("ledger", LedgerProperties.class, Map.of(), Set.of(), variables));
+        binder.rejectUnknown(new KnownSettings("ledger", LedgerProperties.class, Map.of(), Set.of(), variables));
         if (!binder.errors().isEmpty()) {
             throw LedgerStartException.invalidSettings(String.join("; ", binder.errors()));
         }

@@ -52,8 +52,8 @@ public final class LedgerStartException extends RuntimeException {
     static class Analyzer extends AbstractFailureAnalyzer<LedgerStartException> {
 
         @Override
-        protected FailureAnalysis analyze(Throwable rootFailure, LedgerStartException refused) {
-            return new FailureAnalysis(String.valueOf(refused.getMessage()), refused.suggestedFix, refused);
+        protected FailureAnalysis analyze(Throwable rootFailure, LedgerStartException rejected) {
+            return new FailureAnalysis(String.valueOf(rejected.getMessage()), rejected.suggestedFix, rejected);
         }
     }
 }

@@ -27,10 +27,10 @@ final class VerifyCommand {
             check.checkServer();
             check.checkTables();
             return printAndReturnExitStatus(context.getBean(LedgerAudit.class).findDifferences(), out);
-        } catch (LedgerStartException refused) {
-            out.println(refused.getMessage());
-            out.println(refused.suggestedFix());
-            return refused.exitCode();
+        } catch (LedgerStartException rejected) {
+            out.println(rejected.getMessage());
+            out.println(rejected.suggestedFix());
+            return rejected.exitCode();
         }
     }
 

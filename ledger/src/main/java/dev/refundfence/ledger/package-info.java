@@ -1,4 +1,4 @@
-/** The ledger's start-up, configuration and command line. */
+/** The ledger's startup, configuration and command line. */
 @NullMarked
 package dev.refundfence.ledger;
 

@@ -34,7 +34,7 @@ class StartTest {
     void health_and_readiness_name_the_database_on_the_management_port() {
         TestLedger ledger = TestLedger.shared();
         assertThat(health(ledger, "/actuator/health").text("status")).isEqualTo("UP");
-        LedgerClient.Reply readiness = health(ledger, "/actuator/health/readiness");
+        LedgerClient.Response readiness = health(ledger, "/actuator/health/readiness");
         assertThat(readiness.text("status")).isEqualTo("UP");
         assertThat(readiness.body().path("components").has("db")).isTrue();
         assertThat(LedgerClient.fresh(ledger).get("/actuator/health").status()).isEqualTo(404);
@@ -75,7 +75,7 @@ class StartTest {
     }
 
     @Test
-    void settings_by_which_nobody_or_anybody_could_call_are_refused_all_at_once() {
+    void settings_by_which_nobody_or_anybody_could_call_are_rejected_all_at_once() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> check("--ledger.callers.shop.secrets="))
                 .isInstanceOf(LedgerStartException.class)
@@ -93,7 +93,7 @@ class StartTest {
     }
 
     @Test
-    void webhook_that_is_half_given_or_malformed_is_refused_with_the_rest_and_without_its_secret() {
+    void webhook_that_is_half_given_or_malformed_is_rejected_with_the_rest_and_without_its_secret() {
         assertThatThrownBy(() -> check(
                         "--ledger.callers.a.secrets=tooshort",
                         "--ledger.callers.a.webhook.url=http://shop/hook",
@@ -111,7 +111,7 @@ class StartTest {
     }
 
     @Test
-    void session_outside_read_committed_is_refused() {
+    void session_outside_read_committed_is_rejected() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.transaction-isolation=TRANSACTION_REPEATABLE_READ"))
@@ -120,7 +120,7 @@ class StartTest {
     }
 
     @Test
-    void session_that_counts_changed_rows_is_refused() {
+    void session_that_counts_changed_rows_is_rejected() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.data-source-properties.useAffectedRows=true"))
@@ -183,7 +183,7 @@ class StartTest {
     private static void check(String... settings) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(settings));
-        LedgerProperties.refuseUnknownOrMalformed(environment);
+        LedgerProperties.rejectUnknownOrMalformed(environment);
         LedgerProperties bound = Binder.get(environment).bindOrCreate("ledger", LedgerProperties.class);
         bound.validate();
     }
@@ -195,7 +195,7 @@ class StartTest {
         return printed.toString(StandardCharsets.UTF_8) + "exit " + exit + "\n";
     }
 
-    private static LedgerClient.Reply health(TestLedger ledger, String path) {
+    private static LedgerClient.Response health(TestLedger ledger, String path) {
         return LedgerClient.send(HttpRequest.newBuilder(ledger.managementAt(path)));
     }
 }

@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Carries out the requests of callers (client services) about batches (uploaded files of refunds). A caller
- * finds only its own batches. Ids arrive unvalidated, and every refusal is a {@link ProblemException}. Thread-safe.
+ * finds only its own batches. Ids arrive unvalidated, and every rejection is a {@link ProblemException}. Thread-safe.
  */
 @Component
 public final class BatchApi {
@@ -50,8 +50,8 @@ public final class BatchApi {
             BatchUploads.Uploaded uploaded = files.upload(caller.value(), name == null ? "" : name, bytes, mapping);
             BatchResponse batch = toResponse(uploaded.batch());
             return uploaded.isNew() ? Created.at("/v1/batches/" + batch.id()).body(batch) : ResponseEntity.ok(batch);
-        } catch (RefusedFileException refused) {
-            throw new ProblemException(refused.code(), "nothing was stored; " + refused.getMessage());
+        } catch (InvalidFileException rejected) {
+            throw new ProblemException(rejected.code(), "nothing was stored; " + rejected.getMessage());
         }
     }
 
@@ -117,8 +117,8 @@ public final class BatchApi {
     private BatchResponse toResponse(Batches.Answer answer) {
         return switch (answer) {
             case Batches.Answer.Done done -> toResponse(done.batch());
-            case Batches.Answer.Refused refused ->
-                throw new ProblemException(problemCode(refused.reason()), refused.message());
+            case Batches.Answer.Rejected rejected ->
+                throw new ProblemException(problemCode(rejected.reason()), rejected.message());
         };
     }
 
@@ -132,12 +132,12 @@ public final class BatchApi {
                 BatchProgress.of(progress, reports.countOpenRefunds(batch.id())));
     }
 
-    private static ProblemCode problemCode(Batches.RefusalReason reason) {
+    private static ProblemCode problemCode(Batches.RejectionReason reason) {
         return switch (reason) {
             case NOT_FOUND -> RequestProblem.NOT_FOUND;
             case NOT_ALLOWED, OWN_BATCH, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
             case APPROVAL_REQUIRED -> BatchProblem.APPROVAL_REQUIRED;
-            case DIGEST_DIFFERS -> BatchProblem.DIGEST_DIFFERS;
+            case DIGEST_MISMATCH -> BatchProblem.DIGEST_MISMATCH;
             case WRONG_STATE -> BatchProblem.WRONG_STATE;
         };
     }

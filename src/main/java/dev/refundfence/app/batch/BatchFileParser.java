@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a file of refunds line by line, in our own format or as a {@link MappedExport} (docs/reference/refund-files.md). A wrong value makes its
- * line {@link BatchLine.Invalid}. Damage to the file itself, such as a cut-off end, throws a {@link RefusedFileException} from the
+ * line {@link BatchLine.Invalid}. Damage to the file itself, such as a cut-off end, throws a {@link InvalidFileException} from the
  * constructor or from {@link #next}. Not thread-safe.
  */
 final class BatchFileParser implements Iterator<BatchLine> {
@@ -97,7 +97,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return csv.header().contains("operation_key");
     }
 
-    /** Passes each row of an export to {@code action}, and returns their number. Throws a {@link RefusedFileException} at a damaged row. */
+    /** Passes each row of an export to {@code action}, and returns their number. Throws a {@link InvalidFileException} at a damaged row. */
     static int forEachExportRow(CsvFile csv, Consumer<CsvRow> action) {
         csv.allowUnnamedColumns();
         csv.allowUndecodable();
@@ -112,7 +112,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static CsvRow firstRow(CsvFile csv) {
         CsvRow row = csv.next();
         if (row == null) {
-            throw new RefusedFileException(BatchProblem.NO_LINES, 2, "the file has no line below its header");
+            throw new InvalidFileException(BatchProblem.NO_LINES, 2, "the file has no line below its header");
         }
         return row;
     }
@@ -124,7 +124,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
 
     private void checkHeader() {
         if (!hasOwnFormat(csv)) {
-            throw new RefusedFileException(
+            throw new InvalidFileException(
                     BatchProblem.MAPPING_INVALID,
                     "the file has no column operation_key. For an export, say which column is which, such as"
                             + " provider=stripe, provider_payment_id_column=id, amount=all and occasion=festival");
@@ -140,7 +140,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
             errors = List.of("a column of your own is repeated");
         }
         if (!errors.isEmpty() || isTooLong(header)) {
-            throw new RefusedFileException(
+            throw new InvalidFileException(
                     BatchProblem.HEADER_INVALID,
                     1,
                     Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
@@ -237,11 +237,11 @@ final class BatchFileParser implements Iterator<BatchLine> {
         requireIntact(row, ++rowsRead);
         List<String> cells = export == null ? header.stream().map(row::text).toList() : export.translate(row);
         if (cells.stream().anyMatch(TextFiles::isUndecodable)) {
-            throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
+            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
         }
         if (isTooLong(cells)) {
-            throw new RefusedFileException(
-                    BatchProblem.LINE_DAMAGED,
+            throw new InvalidFileException(
+                    BatchProblem.LINE_MALFORMED,
                     row.number(),
                     "a line may have " + BatchUploads.MAX_LINE_LENGTH + " characters");
         }
@@ -254,13 +254,13 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static void requireIntact(CsvRow row, int position) {
         String error = row.error();
         if (TextFiles.WRONG_ENCODING.equals(error)) {
-            throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
+            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
         }
         if (error != null) {
-            throw new RefusedFileException(BatchProblem.LINE_DAMAGED, row.number(), error);
+            throw new InvalidFileException(BatchProblem.LINE_MALFORMED, row.number(), error);
         }
         if (position > BatchUploads.MAX_LINES) {
-            throw new RefusedFileException(
+            throw new InvalidFileException(
                     BatchProblem.TOO_MANY_LINES,
                     row.number(),
                     "a file may have " + BatchUploads.MAX_LINES + " lines; split it");
@@ -277,8 +277,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
                                 && last.text("currency").length() == 3)
                 : !export.dependsOnLastCell();
         if (csv.isUnfinished(last) && !isHarmless) {
-            throw new RefusedFileException(
-                    BatchProblem.FILE_CUT_OFF,
+            throw new InvalidFileException(
+                    BatchProblem.FILE_TRUNCATED,
                     last.number(),
                     "the file ends without a line break, so it may be cut off here. If it is complete, add a line break at its"
                             + " end, save it as .xlsx, or make currency the last column");
@@ -304,7 +304,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
             if (error != null) {
                 throw error;
             }
-            // Uploading the result file must not turn two refused tickets into one refund.
+            // Uploading the result file must not turn two rejected tickets into one refund.
             boolean needsOwnKey =
                     export == null ? row.text("code").equals(LineResult.KEY_REPEATED) : export.hasAmountPerRow();
             return new BatchLine.Parsed(row.number(), fields.cells(), parseRequest(fields), needsOwnKey);
@@ -408,7 +408,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 captured == null ? null : captured.currency(),
                 null);
         PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(caller.value(), paymentId, request);
-        if (parsed instanceof PaymentRequestValidator.Refused wrong) {
+        if (parsed instanceof PaymentRequestValidator.Rejected wrong) {
             throw new InvalidValueException(LineError.PAYMENT_INVALID, wrong.message());
         }
         return ((PaymentRequestValidator.Parsed) parsed).request();

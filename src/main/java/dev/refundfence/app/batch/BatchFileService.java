@@ -75,7 +75,7 @@ public final class BatchFileService {
      * of a damaged file is stored. Idempotent for the same file and mapping.
      *
      * @param bytes CSV, or an Excel workbook
-     * @throws RefusedFileException if the file is damaged, cut off or has too many lines, or the mapping does not fit it
+     * @throws InvalidFileException if the file is damaged, cut off or has too many lines, or the mapping does not fit it
      * @throws ProblemException if the caller is unknown, the uploader or four others are already uploading, or the
      *     bytes break off or exceed {@link #MAX_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
@@ -122,7 +122,7 @@ public final class BatchFileService {
         });
     }
 
-    /** Like {@link #upload}, and then deletes the waiting file. A refused file goes on waiting. Empty if the operator has no such file. */
+    /** Like {@link #upload}, and then deletes the waiting file. A rejected file goes on waiting. Empty if the operator has no such file. */
     public Optional<BatchUploads.Uploaded> uploadWaitingFile(
             String caller, String operator, String fileId, ExportMapping mapping) throws IOException {
         return withTable(caller, operator, table -> {
@@ -161,7 +161,7 @@ public final class BatchFileService {
         try (permit) {
             if (!uploadSlots.tryAcquire()) {
                 throw new ProblemException(
-                        Bulkhead.Refusal.TOO_MANY_AT_ONCE,
+                        Bulkhead.Rejection.TOO_MANY_CONCURRENT_REQUESTS,
                         "other files are being stored; upload this one again in a moment",
                         Bulkhead.RETRY_AFTER);
             }

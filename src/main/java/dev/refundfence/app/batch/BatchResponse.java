@@ -56,7 +56,7 @@ public record BatchResponse(
      *
      * @param totals The payable lines, by provider and currency.
      * @param verdicts How many lines are {@code ready}, {@code needs_confirmation}, {@code known}, {@code duplicate},
-     *     {@code already_refunded}, {@code left_out}, {@code withdrawn} and {@code refused}. The first are paid, and the second if the start
+     *     {@code already_refunded}, {@code left_out}, {@code withdrawn} and {@code rejected}. The first are paid, and the second if the start
      *     confirms their warnings.
      * @param seconds The least time that sending takes at the providers' rate limits.
      * @param dailyLimitLeftMinor By currency, what the caller's batches could still refund today if this one started now. Batches may
@@ -130,7 +130,7 @@ public record BatchResponse(
     /**
      * How far a batch has come.
      *
-     * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code withdrawn}, {@code refused} and {@code skipped}.
+     * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code withdrawn}, {@code rejected} and {@code skipped}.
      * @param needsPerson How many lines wait for an operator's decision, by cause.
      * @param expectedEnd An estimate of when no line will be {@code waiting} any more, or of when the check ends. It is present only
      *     while lines are being checked or sent.
@@ -178,10 +178,10 @@ public record BatchResponse(
      * @param customer The customer's name or email address in the file, if the upload has kept it.
      * @param amountMinor The refund's amount in minor units, as a number even if the file says {@code all}.
      * @param currency The amount's currency.
-     * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code refused}.
+     * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code rejected}.
      * @param warnings What the start must confirm for the line to be paid, such as {@code may_be_paid}.
      * @param outcome What has become of it so far, such as {@code paid} or {@code waiting}.
-     * @param code Why it is refused, has failed or is in review.
+     * @param code Why it is rejected, has failed or is in review.
      * @param detail A message for people that names the wrong column and how to fix it.
      */
     public record LineResponse(

@@ -36,7 +36,7 @@ import org.dhatim.fastexcel.reader.Sheet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an Excel workbook (.xlsx) into CSV with the same line numbers. It refuses a workbook in which a person may have seen something else
+ * Turns an Excel workbook (.xlsx) into CSV with the same line numbers. It rejects a workbook in which a person may have seen something else
  * than we would pay: one with a formula, a hidden row or a second sheet with content.
  */
 final class ExcelFile {
@@ -62,7 +62,7 @@ final class ExcelFile {
      * Thread-safe.
      *
      * @param patience how long to wait while other workbooks are read
-     * @throws RefusedFileException if the workbook is damaged, too large or unclear
+     * @throws InvalidFileException if the workbook is damaged, too large or unclear
      * @throws ProblemException if its turn has not come in time
      */
     static void convertToCsv(UploadedFile upload, OutputStream into, Duration patience) throws IOException {
@@ -89,7 +89,7 @@ final class ExcelFile {
         try {
             if (!ONE_AT_A_TIME.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new ProblemException(
-                        Bulkhead.Refusal.TOO_MANY_AT_ONCE,
+                        Bulkhead.Rejection.TOO_MANY_CONCURRENT_REQUESTS,
                         "another workbook is being read; upload this one again in a moment, or save it as CSV UTF-8",
                         Bulkhead.RETRY_AFTER);
             }
@@ -109,11 +109,11 @@ final class ExcelFile {
                     convert(sheet);
                 }
             }
-        } catch (RefusedFileException | ProblemException refused) {
-            throw refused;
+        } catch (InvalidFileException | ProblemException rejected) {
+            throw rejected;
         } catch (IOException | RuntimeException damaged) {
             // The library throws many kinds of exceptions for a damaged file. Their messages may quote a cell.
-            throw new RefusedFileException(
+            throw new InvalidFileException(
                     BatchProblem.FILE_UNREADABLE,
                     lastLine + 1L,
                     "the file is damaged, or is a zip file but no Excel workbook ("
@@ -199,7 +199,7 @@ final class ExcelFile {
         if (Math.abs(wholeDigits) <= SPREADSHEET_DIGITS.getPrecision()) {
             return number.toPlainString();
         }
-        // Digits are lost, and the parser refuses this notation as an id and as an amount.
+        // Digits are lost, and the parser rejects this notation as an id and as an amount.
         return number.scaleByPowerOfTen((int) (1 - wholeDigits)).toPlainString()
                 + String.format(Locale.ROOT, "E%+d", wholeDigits - 1);
     }
@@ -219,7 +219,7 @@ final class ExcelFile {
         return id != null && ((id >= 27 && id <= 36) || (id >= 50 && id <= 58));
     }
 
-    private static RefusedFileException unclear(Row row, String fix) {
-        return new RefusedFileException(BatchProblem.WORKBOOK_UNCLEAR, row.getRowNum(), fix);
+    private static InvalidFileException unclear(Row row, String fix) {
+        return new InvalidFileException(BatchProblem.WORKBOOK_UNSUPPORTED, row.getRowNum(), fix);
     }
 }

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.BindParam;
  * @param amount One amount for every line, such as {@code 20.00} together with {@code currency}, or {@code all} for all that is left.
  * @param amountColumn Instead of {@code amount}: the column with the amount to refund, in major units.
  * @param currency The currency of every line, such as {@code EUR}.
- * @param currencyColumn The column with the currency. If {@code currency} is given too, a line with another currency is refused.
+ * @param currencyColumn The column with the currency. If {@code currency} is given too, a line with another currency is rejected.
  * @param capturedColumn The column with what the customer paid. Needed only if the provider cannot be asked, as Adyen cannot.
  * @param itemColumn The column that tells apart the lines of one payment, such as a ticket's number. Without it, each payment is refunded once.
  * @param statusColumn The column with the payment's status. The default is the column named Status, or similar. Give it empty for none.

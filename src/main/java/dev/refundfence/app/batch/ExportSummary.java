@@ -45,7 +45,7 @@ public record ExportSummary(
             String orderNumberColumn) {}
 
     /**
-     * Reads the whole file, and throws a {@link RefusedFileException} if it is damaged.
+     * Reads the whole file, and throws a {@link InvalidFileException} if it is damaged.
      *
      * @param chosenStatusColumn null for the column with a usual name
      */

@@ -5,7 +5,7 @@ import dev.refundfence.core.LowerCaseEnum;
 /** The validation errors of one line of an uploaded file of refunds. In lower case, each is a stable code that is shown with the line. */
 public enum LineError implements LowerCaseEnum {
     /** A spreadsheet has turned an id into a number such as 8.81E+15. */
-    ID_DAMAGED,
+    ID_CORRUPTED,
     /** The operation key is missing or malformed. */
     KEY_INVALID,
     /** The line has no payment id, or a column that describes the payment is malformed. */

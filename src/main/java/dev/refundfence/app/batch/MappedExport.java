@@ -76,7 +76,7 @@ final class MappedExport {
     private final NavigableSet<String> statuses = new TreeSet<>();
     private final Map<String, Function<CsvRow, String>> cellByOwnColumn = new LinkedHashMap<>();
 
-    /** Reads the whole file. Throws a {@link RefusedFileException} if it is damaged, or the mapping is incomplete or does not fit it. */
+    /** Reads the whole file. Throws a {@link InvalidFileException} if it is damaged, or the mapping is incomplete or does not fit it. */
     MappedExport(UploadedTable table, ExportMapping mapping, Providers providers) throws IOException {
         try (CsvFile csv = table.openCsv()) {
             columns = ExportColumns.of(csv);
@@ -368,7 +368,7 @@ final class MappedExport {
         return shown == null ? null : shown.minor();
     }
 
-    /** Null if the row is to be refunded, or to be refused. */
+    /** Null if the row is to be refunded, or to be rejected. */
     @Nullable
     String whyLeftOut(CsvRow row) {
         String whyNotAPayment = recognized.whyNotAPayment(row);
@@ -457,7 +457,7 @@ final class MappedExport {
 
     /**
      * Removes what exports add, where that needs no guess: 1,200.00 and 1.200,00 become 1200.00 and 1200,00, and 4500.00 JPY becomes 4500.
-     * 1,200 and 1.200 stay as they are, for the parser to refuse.
+     * 1,200 and 1.200 stay as they are, for the parser to reject.
      */
     private static String plainAmount(String written, String currency) {
         String cell = written;
@@ -477,7 +477,7 @@ final class MappedExport {
 
     private static void require(boolean condition, String fix) {
         if (!condition) {
-            throw new RefusedFileException(BatchProblem.MAPPING_INVALID, fix);
+            throw new InvalidFileException(BatchProblem.MAPPING_INVALID, fix);
         }
     }
 }

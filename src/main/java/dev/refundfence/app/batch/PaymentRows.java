@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A row that shows a refund or a chargeback marks its whole payment as refunded.
  *   <li>If the export has a row for each step, one row stands for the payment. Of Received, Authorised and Settled, that is Settled. Of
- *       Received and Refused, it is Refused, so the payment is left out. Cancelled does not count beside Settled, because then only the
+ *       Received and Rejected, it is Rejected, so the payment is left out. Cancelled does not count beside Settled, because then only the
  *       uncaptured rest was cancelled.
  * </ul>
  *
@@ -57,7 +57,7 @@ final class PaymentRows {
     /**
      * Reads the file once, and again if it has steps. Both functions return null for a row that they do not apply to.
      *
-     * @throws RefusedFileException if the file is damaged
+     * @throws InvalidFileException if the file is damaged
      */
     PaymentRows(
             UploadedTable table,

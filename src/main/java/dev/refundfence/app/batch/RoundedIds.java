@@ -14,7 +14,7 @@ final class RoundedIds {
     private static final Pattern SCIENTIFIC_NOTATION = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
     private static final Pattern LONG_NUMBER = Pattern.compile("\\d{16,}");
     private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d{15}0+");
-    // One intact file in 10,000 that has only four such ids is refused.
+    // One intact file in 10,000 that has only four such ids is rejected.
     private static final int ENOUGH_IDS = 4;
 
     private final Set<String> endingWithZeros = new HashSet<>();
@@ -27,7 +27,7 @@ final class RoundedIds {
 
     static InvalidValueException errorOf(String column) {
         return new InvalidValueException(
-                LineError.ID_DAMAGED,
+                LineError.ID_CORRUPTED,
                 column + ": a spreadsheet has turned this id into a number and lost digits. " + FIX);
     }
 
@@ -45,8 +45,8 @@ final class RoundedIds {
     /** Call it after the column's last id. */
     void requireIntactColumn() {
         if (!hasIntactId && endingWithZeros.size() == ENOUGH_IDS) {
-            throw new RefusedFileException(
-                    BatchProblem.LINE_DAMAGED,
+            throw new InvalidFileException(
+                    BatchProblem.LINE_MALFORMED,
                     firstLine,
                     "a spreadsheet has rounded the provider's ids: each has only zeros after its 15th digit. " + FIX);
         }

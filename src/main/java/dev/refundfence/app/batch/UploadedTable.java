@@ -20,13 +20,13 @@ final class UploadedTable implements Closeable {
 
     UploadedTable() throws IOException {}
 
-    /** Throws a {@link RefusedFileException} for a file of another kind. */
+    /** Throws a {@link InvalidFileException} for a file of another kind. */
     void receive(InputStream bytes) throws IOException {
         sha256 = file.receive(bytes, BatchFileService.MAX_BYTES);
         String start = new String(file.open().readNBytes(4), StandardCharsets.ISO_8859_1);
         // Some systems export a web page under a name that ends with .xls.
         if (start.equals(COMPOUND_FILE) || start.equals("%PDF") || start.startsWith("<")) {
-            throw new RefusedFileException(
+            throw new InvalidFileException(
                     BatchProblem.FILE_UNREADABLE,
                     1,
                     "this is an old Excel file (.xls), a workbook with a password, a PDF or a web page;"
@@ -58,7 +58,7 @@ final class UploadedTable implements Closeable {
         try {
             return file.openCsv();
         } catch (IllegalArgumentException noHeader) {
-            throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, 1, "" + noHeader.getMessage());
+            throw new InvalidFileException(BatchProblem.FILE_UNREADABLE, 1, "" + noHeader.getMessage());
         }
     }
 

@@ -22,7 +22,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * Refuses a workbook that would exhaust memory or time, such as a zip bomb, before the library for Excel opens it. That library streams a
+ * Rejects a workbook that would exhaust memory or time, such as a zip bomb, before the library for Excel opens it. That library streams a
  * sheet's rows, keeps everything else, and has no limits of its own. So this class unpacks every part with the library's own zip and XML
  * readers, and counts the bytes as they come. It believes neither the sizes nor the names that the file states.
  */
@@ -65,7 +65,7 @@ final class WorkbookLimits {
 
     private WorkbookLimits() {}
 
-    /** Throws a {@link RefusedFileException} if a limit is exceeded, and an {@link IOException} if the file is no intact zip file. */
+    /** Throws a {@link InvalidFileException} if a limit is exceeded, and an {@link IOException} if the file is no intact zip file. */
     static WorkbookLimits check(Path file) throws IOException {
         var limits = new WorkbookLimits();
         limits.require(countDirectoryEntries(file) <= MAX_PARTS);
@@ -88,14 +88,14 @@ final class WorkbookLimits {
     }
 
     /**
-     * Throws a {@link RefusedFileException} if reading all these sheets could take too long. Sheets with different ids can still name the same
+     * Throws a {@link InvalidFileException} if reading all these sheets could take too long. Sheets with different ids can still name the same
      * part, so each counts as the largest part.
      */
     void checkSheets(List<String> ids) {
         if (ids.size() > MAX_SHEETS
                 || ids.stream().distinct().count() < ids.size()
                 || ids.size() * largestPartBytes > MAX_BYTES_OF_ALL_SHEETS) {
-            throw new RefusedFileException(
+            throw new InvalidFileException(
                     BatchProblem.FILE_UNREADABLE,
                     1,
                     "the workbook has too many sheets, or repeats one; save only the sheet with the refunds");
@@ -205,7 +205,7 @@ final class WorkbookLimits {
 
     private void require(boolean isWithinLimit) {
         if (!isWithinLimit) {
-            throw new RefusedFileException(
+            throw new InvalidFileException(
                     BatchProblem.FILE_UNREADABLE,
                     Math.max(1, rowsOfPart),
                     "the workbook unpacks to more than we read; save its sheet as CSV UTF-8");

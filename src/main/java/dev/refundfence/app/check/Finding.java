@@ -15,7 +15,7 @@ public record Finding(Promise promise, Verdict verdict, String text) {
         PREREQUISITES("prerequisites"),
         AMOUNTS("amounts"),
         KEY("the same key twice"),
-        LOST_REPLY("a lost reply is found"),
+        LOST_RESPONSE("a lost response is found"),
         DELAY("the delay until it shows"),
         BY_ID("any refund is found by its id"),
         WEBHOOK("the webhook and its signature");

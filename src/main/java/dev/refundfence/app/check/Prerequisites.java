@@ -23,7 +23,7 @@ final class Prerequisites {
     /** {@code read} is the result of fetching the test payment. Checking the account may take further calls to the provider. */
     static Finding check(ProviderGateway gateway, PaymentRead read) {
         return switch (read) {
-            case PaymentRead.NoAnswer missing -> {
+            case PaymentRead.NoResponse missing -> {
                 SendRules.Effect effect =
                         SendRules.consequence(missing.notSent().reason()).effect();
                 yield effect == SendRules.Effect.REVIEW || effect == SendRules.Effect.FAIL

@@ -24,7 +24,7 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProviderCheck {
 
-    private static final Duration LOOK_UP_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(2);
     private static final String ADVICE_OTHER_PAYMENT = "Take a payment that is captured and has money left.";
     private static final String ADVICE_REPORT_BUG = "Do not go live; report it, with the output of --json.";
 
@@ -89,8 +89,8 @@ public final class ProviderCheck {
         if (first != null && firstAmount != null && id != null) {
             checkResend(first, id);
             SendRequest second = nthRefundRequest(firstAmount, 2);
-            checkLostReply(second);
-            checkLookUpById(id);
+            checkLostResponse(second);
+            checkLookupById(id);
             awaitAndCheckWebhook(listener, first, id);
         }
         return Stream.of(Promise.values())
@@ -109,7 +109,7 @@ public final class ProviderCheck {
                     testPayment.provider(), gateway.account(), testPayment.payment(), new Money(0, "EUR"), null, null));
             findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, result.read()));
             if (!(result.read() instanceof PaymentRead.Described shown)) {
-                setCredentialsFinding(((PaymentRead.NoAnswer) result.read()).notSent());
+                setCredentialsFinding(((PaymentRead.NoResponse) result.read()).notSent());
                 return null;
             }
             if (currency != null && !currency.equals(shown.captured().currency())) {
@@ -129,7 +129,7 @@ public final class ProviderCheck {
             throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
                     + testPayment.provider() + " is not asked for it");
         }
-        // Some providers refuse a payment's second refund of the same amount, so the amount grows with the number of
+        // Some providers reject a payment's second refund of the same amount, so the amount grows with the number of
         // earlier refunds.
         return new Money(smallestAmountMinor(currency) * (earlierRefunds + 1), currency);
     }
@@ -191,18 +191,20 @@ public final class ProviderCheck {
                     "The refund's result is " + outcome.text() + ". " + ADVICE_OTHER_PAYMENT);
         } else {
             setFinding(
-                    Promise.AMOUNTS, KEPT, "The reply repeats it. The dashboard must show " + send.amount() + " too.");
+                    Promise.AMOUNTS,
+                    KEPT,
+                    "The response repeats it. The dashboard must show " + send.amount() + " too.");
             return outcome.namedRefundId();
         }
         return null;
     }
 
     private void setCredentialsFinding(NotSent notSent) {
-        boolean isRefused = notSent.reason() == StopReason.CREDENTIALS_REFUSED;
+        boolean isRejected = notSent.reason() == StopReason.CREDENTIALS_REJECTED;
         setFinding(
                 Promise.CREDENTIALS,
-                isRefused ? BROKEN : NOT_CHECKABLE,
-                notSent.text() + (isRefused ? ". Check the key and its rights." : ". Check --payment and base-url."));
+                isRejected ? BROKEN : NOT_CHECKABLE,
+                notSent.text() + (isRejected ? ". Check the key and its rights." : ". Check --payment and base-url."));
     }
 
     private void checkResend(SendRequest send, String id) {
@@ -214,7 +216,7 @@ public final class ProviderCheck {
         ProviderResult again = gateway.send(send);
         if (id.equals(again.outcome().namedRefundId())) {
             setFinding(Promise.KEY, KEPT, "Both requests gave " + id + ". How long the key is kept was not checked.");
-        } else if (hasNoReplyOrServerError(again)) {
+        } else if (hasNoResponseOrServerError(again)) {
             setFinding(
                     Promise.KEY,
                     NOT_CHECKABLE,
@@ -230,39 +232,40 @@ public final class ProviderCheck {
         }
     }
 
-    private static boolean hasNoReplyOrServerError(ProviderResult result) {
-        Reply reply = result.reply();
-        return reply == null
-                || reply.statusWord().startsWith("http_5")
+    private static boolean hasNoResponseOrServerError(ProviderResult result) {
+        Response response = result.response();
+        return response == null
+                || response.statusWord().startsWith("http_5")
                 || (result.outcome() instanceof NotSent notSent && notSent.reason() == StopReason.UNREACHABLE);
     }
 
-    private void checkLostReply(SendRequest send) throws InterruptedException {
-        progress.accept("refunding " + send.amount() + ", and dropping the reply");
+    private void checkLostResponse(SendRequest send) throws InterruptedException {
+        progress.accept("refunding " + send.amount() + ", and dropping the response");
         long sentAt = System.nanoTime();
-        // The check acts as if this reply were lost. The refund id in it serves only to verify that the right refund is
+        // The check acts as if this response were lost. The refund id in it serves only to verify that the right refund
+        // is
         // found.
         ProviderOutcome droppedOutcome = gateway.send(send).outcome();
         String id = droppedOutcome.namedRefundId();
         Optional<LookupWay> way = contract.lookup().bestWay(false);
         if (id == null) {
             setFinding(
-                    Promise.LOST_REPLY,
+                    Promise.LOST_RESPONSE,
                     NOT_CHECKABLE,
                     "The second refund's result is " + droppedOutcome.text() + ". Try again.");
         } else if (way.isPresent()) {
             pollUntilVisible(send, way.get(), id, sentAt);
         } else {
-            setFinding(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
+            setFinding(Promise.DELAY, NOT_CHECKABLE, "This provider has no lookup.");
             if (!contract.key().resend().isAllowed()) {
                 setFinding(
-                        Promise.LOST_REPLY,
+                        Promise.LOST_RESPONSE,
                         NOT_CHECKABLE,
-                        "Without a look-up or a key, a webhook or a person must tell.");
+                        "Without a lookup or a key, a webhook or a person must tell.");
             } else if (id.equals(gateway.send(send).outcome().namedRefundId())) {
-                setFinding(Promise.LOST_REPLY, KEPT, "The resend gave the same refund, " + id + ".");
+                setFinding(Promise.LOST_RESPONSE, KEPT, "The resend gave the same refund, " + id + ".");
             } else {
-                setFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT_BUG);
+                setFinding(Promise.LOST_RESPONSE, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT_BUG);
             }
         }
     }
@@ -282,14 +285,14 @@ public final class ProviderCheck {
                         KEPT,
                         "It showed within " + seconds + " s; " + promised.toSeconds() + " s are allowed.");
                 setFinding(
-                        Promise.LOST_REPLY,
+                        Promise.LOST_RESPONSE,
                         shows ? KEPT : BROKEN,
                         shows ? "Our key found " + id + "." : "It is listed without our key. " + ADVICE_REPORT_BUG);
                 return;
             }
             boolean isLate = found instanceof NotFound && waited.compareTo(promised) >= 0;
             if (isLate || waited.compareTo(testPayment.maxWait()) >= 0) {
-                setFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The refund has not shown; see the next row.");
+                setFinding(Promise.LOST_RESPONSE, NOT_CHECKABLE, "The refund has not shown; see the next row.");
                 String seen = "After " + waited.toSeconds() + " s the result is: " + found.text() + ". ";
                 setFinding(
                         Promise.DELAY,
@@ -300,13 +303,13 @@ public final class ProviderCheck {
                                         : "Give a --wait above " + promised.toSeconds() + "."));
                 return;
             }
-            Thread.sleep(Collections.min(List.of(LOOK_UP_INTERVAL, testPayment.maxWait())));
+            Thread.sleep(Collections.min(List.of(LOOKUP_INTERVAL, testPayment.maxWait())));
         }
     }
 
-    private void checkLookUpById(String id) {
+    private void checkLookupById(String id) {
         if (!contract.lookup().ways().contains(LookupWay.PROVIDER_ID)) {
-            setFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no look-up by id.");
+            setFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no lookup by id.");
             return;
         }
         progress.accept("looking the first refund up by its id");
@@ -340,7 +343,7 @@ public final class ProviderCheck {
         WebhookMessage message = listener.next(testPayment.maxWait());
         for (; message != null; message = listener.next(Duration.ofNanos(end - System.nanoTime()))) {
             if (message instanceof WebhookMessage.Rejected rejected) {
-                setFinding(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
+                setFinding(Promise.WEBHOOK, BROKEN, "One was rejected: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
                     && id.equals(event.refundRef().providerRefundId())) {
                 checkWebhookContent(event, send);
@@ -366,10 +369,10 @@ public final class ProviderCheck {
                     Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
         }
         // If the provider's refunds can be looked up only by its own id, then only our idempotency key in the webhook
-        // identifies a refund whose reply was lost.
+        // identifies a refund whose response was lost.
         if (!contract.lookup().findsWithoutId()
                 && !send.providerKey().value().equals(event.refundRef().providerKey())) {
-            setFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT_BUG);
+            setFinding(Promise.LOST_RESPONSE, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT_BUG);
         }
     }
 

@@ -57,10 +57,10 @@ public final class WebhookListener implements AutoCloseable {
                     message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
             boolean accepted =
                     messages.stream().allMatch(received::offer) && !(message instanceof WebhookMessage.Rejected);
-            byte[] reply =
+            byte[] response =
                     Objects.requireNonNullElse(reader.acknowledgement(), "").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(accepted ? 200 : 503, 0);
-            exchange.getResponseBody().write(accepted ? reply : new byte[0]);
+            exchange.getResponseBody().write(accepted ? response : new byte[0]);
         }
     }
 

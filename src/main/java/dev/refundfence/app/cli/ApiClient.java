@@ -93,11 +93,11 @@ final class ApiClient {
     }
 
     /** Sends {@code body} as JSON, or no body if it is null. Returns the response whatever its status. */
-    Reply send(HttpMethod method, String path, @Nullable Map<String, Object> body) {
+    Response send(HttpMethod method, String path, @Nullable Map<String, Object> body) {
         return send(method, path, body, READ_TIMEOUT);
     }
 
-    private Reply send(HttpMethod method, String path, @Nullable Map<String, Object> body, Duration timeout) {
+    private Response send(HttpMethod method, String path, @Nullable Map<String, Object> body, Duration timeout) {
         byte[] json = body == null ? null : JsonMapper.shared().writeValueAsBytes(body);
         var request = newRequest(method, path, json == null ? null : Sha256.digest(json), timeout);
         if (json != null) {
@@ -107,7 +107,7 @@ final class ApiClient {
     }
 
     /** Posts a CSV file of any size. {@code progress} receives the number of bytes that were sent so far. */
-    Reply upload(String path, InputFile csv, LongConsumer progress) throws IOException {
+    Response upload(String path, InputFile csv, LongConsumer progress) throws IOException {
         // The Content-Length lets the application tell a broken connection from the end of the file.
         var request = newRequest(HttpMethod.POST, path, csv.sha256(), LONG_TIMEOUT)
                 .contentType(new MediaType("text", "csv"))
@@ -117,20 +117,20 @@ final class ApiClient {
     }
 
     /** A GET that may take minutes. If {@code file} is not null, a 2xx response's body is written there instead of being returned. */
-    Reply download(String path, @Nullable Path file) {
+    Response download(String path, @Nullable Path file) {
         return exchange(HttpMethod.GET, path, newRequest(HttpMethod.GET, path, null, LONG_TIMEOUT), file);
     }
 
-    /** Returns the response's JSON. Throws {@link RefusedException} unless the status is 2xx and the body is JSON. */
-    JsonNode requireSuccess(Reply reply) {
-        JsonNode json = reply.json();
+    /** Returns the response's JSON. Throws {@link RejectedException} unless the status is 2xx and the body is JSON. */
+    JsonNode requireSuccess(Response response) {
+        JsonNode json = response.json();
         if (json.isMissingNode()) {
-            throw new RefusedException(
-                    url + " answered " + reply.status() + " and no JSON: is REFUNDS_URL the application's address?");
+            throw new RejectedException(
+                    url + " answered " + response.status() + " and no JSON: is REFUNDS_URL the application's address?");
         }
-        if (!reply.isSuccess()) {
-            String code = reply.code().isEmpty() ? "status " + reply.status() : reply.code();
-            throw new RefusedException(code + ": " + reply.detail());
+        if (!response.isSuccess()) {
+            String code = response.code().isEmpty() ? "status " + response.status() : response.code();
+            throw new RejectedException(code + ": " + response.detail());
         }
         return json;
     }
@@ -160,9 +160,9 @@ final class ApiClient {
         }
     }
 
-    private Reply exchange(HttpMethod method, String path, RestClient.RequestBodySpec request, @Nullable Path file) {
+    private Response exchange(HttpMethod method, String path, RestClient.RequestBodySpec request, @Nullable Path file) {
         try {
-            return Objects.requireNonNull(request.exchange((sent, response) -> readReply(response, file)));
+            return Objects.requireNonNull(request.exchange((sent, received) -> readResponse(received, file)));
         } catch (ResourceAccessException failure) {
             String message = failure.getCause() instanceof ConnectException
                     ? "nobody answers at " + url + "; set REFUNDS_URL to where the application is"
@@ -174,12 +174,12 @@ final class ApiClient {
         }
     }
 
-    private static Reply readReply(ClientHttpResponse response, @Nullable Path file) throws IOException {
+    private static Response readResponse(ClientHttpResponse response, @Nullable Path file) throws IOException {
         int status = response.getStatusCode().value();
         if (file != null && response.getStatusCode().is2xxSuccessful()) {
             Files.copy(response.getBody(), file, StandardCopyOption.REPLACE_EXISTING);
-            return new Reply(status, "");
+            return new Response(status, "");
         }
-        return new Reply(status, new String(response.getBody().readAllBytes(), StandardCharsets.UTF_8));
+        return new Response(status, new String(response.getBody().readAllBytes(), StandardCharsets.UTF_8));
     }
 }

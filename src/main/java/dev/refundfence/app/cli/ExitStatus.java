@@ -3,7 +3,7 @@ package dev.refundfence.app.cli;
 public final class ExitStatus {
     public static final int SUCCESS = 0;
 
-    /** The command was refused or found an error. */
+    /** The command was rejected or found an error. */
     public static final int FAILURE = 1;
 
     /** The command line or its input is invalid. */

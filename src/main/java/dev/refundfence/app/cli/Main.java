@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.http.BuildVersion;
 import java.io.PrintWriter;
@@ -101,10 +101,10 @@ public final class Main implements Runnable {
         PrintWriter err = line.getErr();
         return switch (e) {
             case NoResponseException missing -> printError(err, missing.getMessage(), ExitStatus.SERVICE_MISSING);
-            case RefusedException refused -> printError(err, refused.getMessage(), ExitStatus.FAILURE);
+            case RejectedException rejected -> printError(err, rejected.getMessage(), ExitStatus.FAILURE);
             case IllegalArgumentException wrong -> printError(err, wrong.getMessage(), ExitStatus.USAGE_ERROR);
             default ->
-                StartRefusedException.findIn(e)
+                StartupException.findIn(e)
                         .map(failure -> printError(err, failure.getMessage(), failure.getExitCode()))
                         .orElseGet(() -> printStackTrace(e, err));
         };

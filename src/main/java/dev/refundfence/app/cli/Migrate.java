@@ -2,7 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.SettingsCheck;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.engine.db.DatabaseLogin;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class Migrate implements Callable<Integer> {
         String user = required(db.user(), "refunds.db.user (REFUNDS_DB_USER)", missing);
         String owner = required(db.migrationUser(), "refunds.db.migration-user (REFUNDS_DB_MIGRATION_USER)", missing);
         if (!missing.isEmpty()) {
-            throw StartRefusedException.wrongConfiguration(missing);
+            throw StartupException.wrongConfiguration(missing);
         }
         DatabaseStartup.migrate(
                 new DatabaseLogin(url, owner, migrationPassword(db)),

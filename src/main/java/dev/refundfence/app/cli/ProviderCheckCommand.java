@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
         description = "Makes two tiny refunds of a test payment, and says which of the provider's promises hold.",
         footer = {
             "It takes the provider's settings as serve does, such as REFUNDS_PROVIDERS_MOLLIE_API_KEY,",
-            "and refuses those of a live account. The output has no secret. Exit status 1 if a promise is broken,",
+            "and rejects those of a live account. The output has no secret. Exit status 1 if a promise is broken,",
             "if the prerequisites are not shown to hold, or if no refund could be made."
         })
 final class ProviderCheckCommand extends PrintingCommand {

@@ -42,7 +42,7 @@ abstract class ProviderControlsCommand extends PrintingCommand {
             name = "pause",
             mixinStandardHelpOptions = true,
             description =
-                    "Stops sends to a provider on all instances immediately. Look-ups and calls in flight continue.")
+                    "Stops sends to a provider on all instances immediately. Lookups and calls in flight continue.")
     static final class Pause extends ProviderControlsCommand {
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")

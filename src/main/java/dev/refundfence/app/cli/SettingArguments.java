@@ -20,7 +20,7 @@ final class SettingArguments {
     @Parameters(arity = "0..*", paramLabel = "SETTING", description = "--key=value")
     private List<String> arguments = new ArrayList<>();
 
-    /** The settings look like options, which picocli would refuse as unknown. */
+    /** The settings look like options, which picocli would reject as unknown. */
     @Spec(Spec.Target.MIXEE)
     void acceptAnyKey(CommandSpec command) {
         command.parser().unmatchedOptionsArePositionalParams(true);

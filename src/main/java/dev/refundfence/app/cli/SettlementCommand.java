@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
         footer = {
             "Takes the reports of Stripe, Adyen and PayPal as they are downloaded, and CSV with the header",
             "provider_refund_id,amount_minor,currency,status. See docs/how-to/close-the-day.md.",
-            "Exit status: 0 nothing is open, 1 a difference is open, 2 the file is refused and nothing was stored."
+            "Exit status: 0 nothing is open, 1 a difference is open, 2 the file is rejected and nothing was stored."
         })
 final class SettlementCommand extends PrintingCommand {
 
@@ -51,7 +51,7 @@ final class SettlementCommand extends PrintingCommand {
     @Option(
             names = "--refunds",
             paramLabel = "N",
-            description = "Refuse the file unless it has this many refunds, as the provider's summary shows.")
+            description = "Reject the file unless it has this many refunds, as the provider's summary shows.")
     private @Nullable Long expectedRefundCount;
 
     @Option(names = "--force", description = "Accept a file that seems to be cut off, or to be of another account.")
@@ -73,7 +73,7 @@ final class SettlementCommand extends PrintingCommand {
         boolean isLarge = input.size() > SHOW_PROGRESS_ABOVE_BYTES;
         ApiClient api = ApiClient.forOperator();
         if (isLarge) {
-            // Checks the login and the provider with a small request first. The HTTP client would miss a refusal that
+            // Checks the login and the provider with a small request first. The HTTP client would miss a rejection that
             // arrives while it is still sending a large body.
             api.get("/providers/" + encode(provider));
             printProgress("checking " + input.size() / 1_000_000 + " MB");
@@ -107,17 +107,17 @@ final class SettlementCommand extends PrintingCommand {
     private JsonNode upload(ApiClient api, InputFile input) throws IOException {
         String path = "/settlements/" + encode(provider) + "?force=" + force + "&name=" + encode(input.name())
                 + (expectedRefundCount == null ? "" : "&refunds=" + expectedRefundCount);
-        Reply reply = api.upload(path, input, sent -> {});
-        // A refused file gets exit status 2 through IllegalArgumentException, because 1 means that the file and our
+        Response response = api.upload(path, input, sent -> {});
+        // A rejected file gets exit status 2 through IllegalArgumentException, because 1 means that the file and our
         // records have an unexplained difference.
-        if (reply.code().equals(OperatorProblem.FILE_DOUBTFUL.word())) {
-            throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");
+        if (response.code().equals(OperatorProblem.FILE_SUSPICIOUS.word())) {
+            throw new IllegalArgumentException(response.detail() + ". If the file is right, add --force");
         }
-        if (List.of(400, 404, 413, 422).contains(reply.status())
-                && !reply.code().isEmpty()) {
-            throw new IllegalArgumentException(reply.detail());
+        if (List.of(400, 404, 413, 422).contains(response.status())
+                && !response.code().isEmpty()) {
+            throw new IllegalArgumentException(response.detail());
         }
-        return api.requireSuccess(reply);
+        return api.requireSuccess(response);
     }
 
     private JsonNode fetchStatement(ApiClient api, String path) {
@@ -131,7 +131,7 @@ final class SettlementCommand extends PrintingCommand {
         JsonNode current = uploaded;
         for (int polls = 0; !current.path("state").asString().equals(SettlementFile.DONE); polls++) {
             if (current.path("state").asString().equals(SettlementFile.INTERRUPTED)) {
-                throw new RefusedException(
+                throw new RejectedException(
                         "the application stopped storing the file, and none of it counts; run the same command again");
             }
             if (polls % POLLS_PER_PROGRESS_LINE == 0) {
@@ -155,7 +155,7 @@ final class SettlementCommand extends PrintingCommand {
                             difference.path("provider_refund_id").asString().equals(id))
                     .toList();
             if (found.isEmpty()) {
-                throw new RefusedException("the statement lists no difference of " + id + "; nothing was explained");
+                throw new RejectedException("the statement lists no difference of " + id + "; nothing was explained");
             }
             found.stream()
                     .filter(difference -> difference.path("open").asBoolean())

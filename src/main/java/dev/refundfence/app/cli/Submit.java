@@ -52,8 +52,8 @@ import tools.jackson.databind.JsonNode;
             "",
             "The file is CSV or Excel: an export with --map, or the columns operation_key,payment_id,amount,currency.",
             "See docs/how-to/submit-files.md.",
-            "Exit status: 0 every line is paid or withdrawn; 1 the batch has ended with unpaid lines, or the login is refused;",
-            "2 the file is refused, and nothing was stored; 3 no answer; 4 the batch waits for a person.",
+            "Exit status: 0 every line is paid or withdrawn; 1 the batch has ended with unpaid lines, or the login is rejected;",
+            "2 the file is rejected, and nothing was stored; 3 no answer; 4 the batch waits for a person.",
             "After 3 or 4, run the same command again."
         })
 final class Submit implements Callable<Integer> {
@@ -104,7 +104,7 @@ final class Submit implements Callable<Integer> {
         Set<LineWarning> confirmed = parseConfirm();
         InputFile input = InputFile.of(file);
         ApiClient api = ApiClient.forCaller();
-        Reply uploaded = upload(api, input);
+        Response uploaded = upload(api, input);
         JsonNode batch = api.requireSuccess(uploaded);
         boolean isNew = uploaded.status() == 201;
         print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + (isNew ? "" : ", uploaded before"));
@@ -112,8 +112,8 @@ final class Submit implements Callable<Integer> {
         if (checkAgain && needsCheckAgain(batch)) {
             String path = "/batches/" + batch.path("id") + "/check-again";
             batch = awaitCheck(api, api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null))));
-        } else if (!isNew && !checkAgain && countWithOutcome(batch, "refused") > 0) {
-            print("its refusals are those of that upload; if their cause is fixed, add --check-again");
+        } else if (!isNew && !checkAgain && countWithOutcome(batch, "rejected") > 0) {
+            print("its rejections are those of that upload; if their cause is fixed, add --check-again");
         }
         if (batch.hasNonNull("source_id")) {
             print("batch " + batch.path("id") + " has the unpaid lines of batch " + batch.path("source_id"));
@@ -170,33 +170,37 @@ final class Submit implements Callable<Integer> {
             return false;
         }
         return !hasState(batch, "checked")
-                || batch.at("/preview/verdicts/refused").asLong() > 0;
+                || batch.at("/preview/verdicts/rejected").asLong() > 0;
     }
 
-    private Reply upload(ApiClient api, InputFile input) throws IOException {
-        // Checks the login with a small request first. The HTTP client would miss a refusal that arrives while it is
+    private Response upload(ApiClient api, InputFile input) throws IOException {
+        // Checks the login with a small request first. The HTTP client would miss a rejection that arrives while it is
         // still sending a large body.
         api.get("/batches?limit=1");
         String path = "/batches?name=" + encode(input.name())
                 + mapping.entrySet().stream()
                         .map(option -> "&" + encode(option.getKey()) + "=" + encode(option.getValue()))
                         .collect(Collectors.joining());
-        Reply reply;
+        Response response;
         try (ProgressDisplay bar = new ProgressDisplay("uploading bytes", input.size())) {
-            reply = api.upload(path, input, bar::stepTo);
+            response = api.upload(path, input, bar::stepTo);
         }
-        if (reply.status() == 413 || reply.status() == 422 || reply.code().equals("parameter_invalid")) {
-            throw new IllegalArgumentException(reply.code() + ": " + reply.detail());
+        if (response.status() == 413
+                || response.status() == 422
+                || response.code().equals("parameter_invalid")) {
+            throw new IllegalArgumentException(response.code() + ": " + response.detail());
         }
-        return throwIfTemporaryError(reply);
+        return throwIfTemporaryError(response);
     }
 
-    private static Reply throwIfTemporaryError(Reply reply) {
-        if (reply.status() >= 500 || reply.status() == 429 || reply.code().equals("replayed_request")) {
+    private static Response throwIfTemporaryError(Response response) {
+        if (response.status() >= 500
+                || response.status() == 429
+                || response.code().equals("replayed_request")) {
             throw new NoResponseException(
-                    "status " + reply.status() + " " + reply.detail() + "; run the same command again");
+                    "status " + response.status() + " " + response.detail() + "; run the same command again");
         }
-        return reply;
+        return response;
     }
 
     /**
@@ -217,8 +221,9 @@ final class Submit implements Callable<Integer> {
                     pause = Math.min(2 * pause, MAX_POLL_INTERVAL.toMillis())) {
                 Thread.sleep(pause);
                 try {
-                    Reply reply = throwIfTemporaryError(api.send(HttpMethod.GET, "/batches/" + first.path("id"), null));
-                    batch = api.requireSuccess(reply);
+                    Response response =
+                            throwIfTemporaryError(api.send(HttpMethod.GET, "/batches/" + first.path("id"), null));
+                    batch = api.requireSuccess(response);
                     answeredAt = System.nanoTime();
                     bar.stepTo(done.applyAsLong(batch));
                     bar.setMessage(hasState(batch, "running") ? formatCounts(batch.at("/progress/outcomes")) : "");
@@ -274,7 +279,7 @@ final class Submit implements Callable<Integer> {
         printLinesWithVerdict(
                 api, batch, "left_out", "lines left out for their status; --map statuses=... chooses others");
         printLinesWithVerdict(api, batch, "already_refunded", "lines whose whole payment is refunded already");
-        printLinesWithVerdict(api, batch, "refused", "refused lines, which will not be paid");
+        printLinesWithVerdict(api, batch, "rejected", "rejected lines, which will not be paid");
         printLinesWithVerdict(api, batch, "withdrawn", "withdrawn lines, whose keys were cancelled");
         printLinesWithVerdict(api, batch, "needs_confirmation", "lines with warnings");
     }
@@ -364,8 +369,9 @@ final class Submit implements Callable<Integer> {
     private static JsonNode start(ApiClient api, JsonNode batch, Set<LineWarning> confirmed) {
         Map<String, Object> body =
                 Map.of("digest", batch.path("digest").asString(), "confirm", WarningNames.of(confirmed));
-        Reply reply = throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
-        return api.requireSuccess(reply);
+        Response response =
+                throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
+        return api.requireSuccess(response);
     }
 
     private static String approvalNeededText(JsonNode batch) {
@@ -422,12 +428,12 @@ final class Submit implements Callable<Integer> {
         try {
             Files.write(part, new byte[0]);
         } catch (IOException unwritable) {
-            throw new RefusedException("cannot write " + target + "; run this again with --result FILE");
+            throw new RejectedException("cannot write " + target + "; run this again with --result FILE");
         }
         try {
-            Reply reply = throwIfTemporaryError(api.download("/batches/" + batch.path("id") + "/result", part));
-            if (!reply.isSuccess()) {
-                throw new RefusedException(reply.code() + ": " + reply.detail());
+            Response response = throwIfTemporaryError(api.download("/batches/" + batch.path("id") + "/result", part));
+            if (!response.isSuccess()) {
+                throw new RejectedException(response.code() + ": " + response.detail());
             }
             Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
             print("result: " + target);
@@ -465,7 +471,7 @@ final class Submit implements Callable<Integer> {
         return batch.at("/progress/outcomes/" + outcome).asLong();
     }
 
-    /** Formats the counts that are not zero, such as {@code 98 paid, 2 refused}. */
+    /** Formats the counts that are not zero, such as {@code 98 paid, 2 rejected}. */
     private static String formatCounts(JsonNode byName) {
         return byName.properties().stream()
                 .filter(count -> count.getValue().asLong() > 0)

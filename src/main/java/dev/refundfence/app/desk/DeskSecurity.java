@@ -121,14 +121,14 @@ class DeskSecurity {
                                 .access(rules.forAnybody())
                                 .anyRequest()
                                 .access(rules.forOperators()))
-                .exceptionHandling(refusals -> refusals.authenticationEntryPoint(
-                                (request, response, refused) -> askForLogin(request, response))
+                .exceptionHandling(rejections -> rejections
+                        .authenticationEntryPoint((request, response, rejected) -> askForLogin(request, response))
                         .accessDeniedHandler(this::showAccessDenied))
                 .build();
     }
 
     /**
-     * The first filter. It refuses requests that are unencrypted or come from another site, before any session is read.
+     * The first filter. It rejects requests that are unencrypted or come from another site, before any session is read.
      * It also turns exceptions of later filters and of templates into error pages.
      */
     private void guardRequest(ServletRequest received, ServletResponse sent, FilterChain chain)
@@ -141,7 +141,7 @@ class DeskSecurity {
                 request.getMethod().equals("GET") ? request.getServletPath() + querySuffix(request) : "/desk");
         // Error pages that filters write need the locale too. Spring resets it when the request ends.
         LocaleContextHolder.setLocale(Language.of(request).locale());
-        ErrorPages.Failure failure = DeskRequests.isStaticFile(request) ? null : securityRefusal(request);
+        ErrorPages.Failure failure = DeskRequests.isStaticFile(request) ? null : securityRejection(request);
         try {
             if (failure == null) {
                 chain.doFilter(request, response);
@@ -149,8 +149,8 @@ class DeskSecurity {
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("A session could not be checked: {}", e.getMessage());
             failure = ErrorPages.databaseFailure(e);
-        } catch (ProblemException refused) {
-            failure = new ErrorPages.Failure(refused.status(), refused.code(), Message.of(refused));
+        } catch (ProblemException rejected) {
+            failure = new ErrorPages.Failure(rejected.status(), rejected.code(), Message.of(rejected));
         } catch (ServletException e) {
             if (response.isCommitted()) {
                 throw e;
@@ -163,7 +163,7 @@ class DeskSecurity {
         }
     }
 
-    private ErrorPages.@Nullable Failure securityRefusal(HttpServletRequest request) {
+    private ErrorPages.@Nullable Failure securityRejection(HttpServletRequest request) {
         if (!allowPlainHttp && RequestSecurityChecks.checkTls(request) != null) {
             return ErrorPages.NOT_ENCRYPTED;
         }
@@ -191,16 +191,16 @@ class DeskSecurity {
                     new CurrentUser(operator.name(), operator.roles(), zone(request), Instant.now()));
             SecurityContextHolder.setContext(new SecurityContextImpl(operator.toAuthentication()));
         }
-        if (acceptBodyOrRefuse(request, (HttpServletResponse) response)) {
+        if (acceptBodyOrReject(request, (HttpServletResponse) response)) {
             chain.doFilter(request, response);
         }
     }
 
     /**
-     * Refuses a form if the user is not logged in, and an upload if it is too large or the user lacks the role. This comes before the CSRF
-     * check, which reads the whole body. Returns false if it has refused the request.
+     * Rejects a form if the user is not logged in, and an upload if it is too large or the user lacks the role. This comes before the CSRF
+     * check, which reads the whole body. Returns false if it has rejected the request.
      */
-    private boolean acceptBodyOrRefuse(HttpServletRequest request, HttpServletResponse response)
+    private boolean acceptBodyOrReject(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         long length = request.getContentLengthLong();
         boolean isLogin = request.getServletPath().matches("/desk/log(in|out|in/language)")
@@ -217,11 +217,11 @@ class DeskSecurity {
         }
         boolean hasRole =
                 rules.allowsOperator(SecurityContextHolder.getContext().getAuthentication(), request);
-        ErrorPages.Failure refusal = hasRole ? UploadConfiguration.sizeRefusal(request) : ErrorPages.MISSING_ROLE;
-        if (refusal != null) {
-            errors.write(request, response, refusal);
+        ErrorPages.Failure rejection = hasRole ? UploadConfiguration.sizeRejection(request) : ErrorPages.MISSING_ROLE;
+        if (rejection != null) {
+            errors.write(request, response, rejection);
         }
-        return refusal == null;
+        return rejection == null;
     }
 
     private static ZoneId zone(HttpServletRequest request) {
@@ -258,11 +258,11 @@ class DeskSecurity {
     }
 
     private void showAccessDenied(
-            HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
+            HttpServletRequest request, HttpServletResponse response, AccessDeniedException rejected)
             throws ServletException {
         errors.write(
                 request,
                 response,
-                refused instanceof CsrfException ? ErrorPages.INVALID_CSRF_TOKEN : ErrorPages.MISSING_ROLE);
+                rejected instanceof CsrfException ? ErrorPages.INVALID_CSRF_TOKEN : ErrorPages.MISSING_ROLE);
     }
 }

@@ -9,7 +9,7 @@ import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.sql.StatementRefusedException;
+import dev.refundfence.sql.StatementRejectedException;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -68,7 +68,7 @@ class ErrorPages {
     static final Failure TWO_SESSION_COOKIES = new Failure(403, "two_sessions");
     static final Failure INVALID_CSRF_TOKEN = new Failure(403, "old_form");
     static final Failure MISSING_ROLE = new Failure(403, "no_role");
-    private static final Failure STATEMENT_REFUSED = new Failure(500, "database_refused");
+    private static final Failure STATEMENT_REJECTED = new Failure(500, "database_error");
     private static final Failure DATABASE_UNAVAILABLE = new Failure(503, "no_database");
     private static final Failure RECOVERY_MODE = new Failure(503, "recovery_mode");
     static final Failure INTERNAL_ERROR = new Failure(500, "internal_error");
@@ -80,9 +80,9 @@ class ErrorPages {
     }
 
     @ExceptionHandler
-    ModelAndView refused(ProblemException refused) {
-        int status = refused.status();
-        return page(new Failure(status, status == 404 ? "not_found" : "not_done", Message.of(refused)));
+    ModelAndView rejected(ProblemException rejected) {
+        int status = rejected.status();
+        return page(new Failure(status, status == 404 ? "not_found" : "not_done", Message.of(rejected)));
     }
 
     @ExceptionHandler({
@@ -115,7 +115,7 @@ class ErrorPages {
 
     static Failure databaseFailure(RuntimeException failure) {
 
-        return failure instanceof StatementRefusedException ? STATEMENT_REFUSED : DATABASE_UNAVAILABLE;
+        return failure instanceof StatementRejectedException ? STATEMENT_REJECTED : DATABASE_UNAVAILABLE;
     }
 
     @ExceptionHandler

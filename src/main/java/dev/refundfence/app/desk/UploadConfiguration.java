@@ -42,7 +42,7 @@ class UploadConfiguration {
     }
 
     /** The error page for a body that is too large or lacks the Content-Length that browsers send; otherwise null. */
-    static ErrorPages.@Nullable Failure sizeRefusal(HttpServletRequest request) {
+    static ErrorPages.@Nullable Failure sizeRejection(HttpServletRequest request) {
         long length = request.getContentLengthLong();
         return length >= 0 && length <= MAX_FILE_BYTES + MULTIPART_OVERHEAD_BYTES
                 ? null

@@ -36,7 +36,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Paces the work at the providers (docs/explanation/dispatcher.md). {@link Admissions} picks ("admits") the due work for which a provider's
- * rate limit has room. This class starts or wakes the workflow of each admitted refund, and itself runs the admitted look-ups that belong
+ * rate limit has room. This class starts or wakes the workflow of each admitted refund, and itself runs the admitted lookups that belong
  * to no workflow. A refund whose workflow has a timer is left to that workflow, unless it queues or is overdue. Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the admission expires and
  * the refund is due again. Thread-safe.
  */
@@ -52,7 +52,7 @@ public final class Dispatcher {
     // seconds after which a worker with a hanging local activity gets a new task.
     private static final Duration TIME_TO_CLAIM = Duration.ofSeconds(4);
 
-    // A round calls only the database, where every statement has a time-out.
+    // A round calls only the database, where every statement has a timeout.
     private static final Duration ROUND_LIMIT = Duration.ofMinutes(2);
 
     private final Admissions admissions;
@@ -105,7 +105,7 @@ public final class Dispatcher {
         rounds.stop();
     }
 
-    /** After {@link #stop}: waits until all workflow starts and look-ups have ended, and returns whether they did in that time. */
+    /** After {@link #stop}: waits until all workflow starts and lookups have ended, and returns whether they did in that time. */
     public boolean awaitEnd(Duration atMost) throws InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
         boolean hasRoundEnded = rounds.awaitEnd(atMost);
@@ -155,7 +155,7 @@ public final class Dispatcher {
     private void dispatch(Admissions.Work work) {
         switch (work) {
             case Admissions.AdmittedRefund refund -> startOrWakeWorkflow(refund);
-            case Admissions.LookUp lookUp -> lookUp(lookUp);
+            case Admissions.Lookup lookUp -> lookUp(lookUp);
         }
     }
 
@@ -238,10 +238,10 @@ public final class Dispatcher {
                         || startedAt.plus(TIME_TO_CLAIM).isAfter(Instant.now()));
     }
 
-    private void lookUp(Admissions.LookUp lookUp) {
-        // If the look-up throws (say, the database fails), this provider's look-ups pause as long as if it had refused
+    private void lookUp(Admissions.Lookup lookUp) {
+        // If the lookup throws (say, the database fails), this provider's lookups pause as long as if it had rejected
         // the call.
-        Duration pause = OutflowCalls.PAUSE_AFTER_REFUSAL;
+        Duration pause = OutflowCalls.PAUSE_AFTER_REJECTION;
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();
         try {
@@ -254,7 +254,7 @@ public final class Dispatcher {
                                     Objects.requireNonNull(lookUp.paymentId()))
                             : outflowCalls.lookUp(provider, outflowId));
         } finally {
-            admissions.lookUpFinished(lookUp, pause);
+            admissions.lookupFinished(lookUp, pause);
         }
     }
 }

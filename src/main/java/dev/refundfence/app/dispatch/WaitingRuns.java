@@ -118,7 +118,7 @@ final class WaitingRuns {
                 .setPageSize(pageSize)
                 .setNextPageToken(nextPage)
                 .build();
-        // If Temporal refuses the token, the next pass begins at the first page.
+        // If Temporal rejects the token, the next pass begins at the first page.
         nextPage = ByteString.EMPTY;
         var page = client.getWorkflowServiceStubs().blockingStub().listWorkflowExecutions(request);
         nextPage = page.getNextPageToken();

@@ -75,7 +75,7 @@ class BatchesController {
      * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file
      * itself, as CSV or Excel, with at most 256 MiB. For an export with columns of its own, the query says how to read it. The same bytes,
      * read in the same way, give the same batch, unless that was cancelled.
-     * For a new preview of its refused lines, check it again.
+     * For a new preview of its rejected lines, check it again.
      *
      * @param name The file's name, for display.
      */
@@ -115,10 +115,10 @@ class BatchesController {
     /**
      * Lists the checked lines of a batch.
      *
-     * @param verdict Only lines with this verdict, such as {@code refused} or {@code needs_confirmation}.
+     * @param verdict Only lines with this verdict, such as {@code rejected} or {@code needs_confirmation}.
      */
     @GetMapping("/{id}/lines")
-    @Operation(operationId = "listBatchLines", summary = "List a batch's lines, for example the refused ones")
+    @Operation(operationId = "listBatchLines", summary = "List a batch's lines, for example the rejected ones")
     LinePage listLines(
             Principal caller,
             @PathVariable String id,

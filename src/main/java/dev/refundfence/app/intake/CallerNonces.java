@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Remembers the nonces of signed requests, to refuse replays. Nonces of write requests go to the database. Those of read requests stay in
+ * Remembers the nonces of signed requests, to reject replays. Nonces of write requests go to the database. Those of read requests stay in
  * memory, so that a read needs no database write (docs/explanation/security.md). Thread-safe.
  */
 final class CallerNonces implements Nonces {

@@ -36,7 +36,7 @@ final class CallerRateLimiter implements CallerRequestLimits {
     }
 
     @Override
-    public void countOrRefuse(String caller, HttpServletRequest request) {
+    public void countOrReject(String caller, HttpServletRequest request) {
         Bucket bucket = buckets.get(caller);
         if (bucket == null) {
             throw new IllegalArgumentException("client " + caller + " has a secret but no request limit");

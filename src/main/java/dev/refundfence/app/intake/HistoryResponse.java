@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A refund's history for its caller, oldest first. It omits operator and worker names, operators' notes and providers'
- * raw replies.
+ * raw responses.
  *
  * @param transitions Its changes of state.
  * @param attempts Each time that a worker claimed the refund to call its provider.
@@ -47,11 +47,11 @@ record HistoryResponse(List<Transition> transitions, List<Attempt> attempts, Lis
             @Nullable String endedAs) {}
 
     /**
-     * One stored report of the provider about the refund, such as a reply or a webhook.
+     * One stored report of the provider about the refund, such as a response or a webhook.
      *
      * @param kind Where it came from: {@code "send"}, {@code "lookup"}, {@code "event"} (a webhook) or
      *     {@code "settlement"}.
-     * @param attempt The number of the claim whose call got this reply.
+     * @param attempt The number of the claim whose call got this response.
      * @param outcome What it means for the refund, in this service's provider-independent terms.
      * @param providerRefundId The provider's id of the refund that it names.
      * @param statusWord The provider's own word for the status.

@@ -107,7 +107,7 @@ class IntakeConfiguration implements WebMvcConfigurer {
         Map<String, String> callersByKeyHash = new HashMap<>();
         properties.callers().forEach((caller, callerSettings) -> {
             callerSettings.bearerKeyHashes().forEach(hash -> callersByKeyHash.put(hash, caller));
-            // The list of validation errors is ignored, because the secrets were validated at start-up.
+            // The list of validation errors is ignored, because the secrets were validated at startup.
             secrets.put(
                     caller, CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), new ArrayList<>()));
             perSecond.put(caller, callerSettings.requestsPerSecond());
@@ -129,7 +129,7 @@ class IntakeConfiguration implements WebMvcConfigurer {
     GroupedOpenApi callersOpenApiGroup(@Value("${server.servlet.context-path:}") String contextPath) {
         var additions = new ApiDocumentCustomizer(
                 "Refunds",
-                Stream.<ProblemCode[]>of(IntakeProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
+                Stream.<ProblemCode[]>of(IntakeProblem.values(), BatchProblem.values(), Bulkhead.Rejection.values())
                         .flatMap(Stream::of)
                         .toList(),
                 document -> CallersDocument.addSchemasAndSecurity(document, contextPath));

@@ -2,8 +2,8 @@ package dev.refundfence.app.intake;
 
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import java.time.Duration;
 
 /** The problem codes of the callers' API, in the order in which they are checked. */
@@ -70,7 +70,7 @@ enum IntakeProblem implements ProblemCode {
     AMOUNT_INVALID(422, "Amount invalid"),
     /**
      * The payment's balance is not the request's {@code seen_refundable_minor}, so this refund may have been made under another key. Every
-     * repeat with this idempotency key is refused too. Have a person check the payment's refunds before you ask with a new key.
+     * repeat with this idempotency key is rejected too. Have a person check the payment's refunds before you ask with a new key.
      */
     BALANCE_CHANGED(422, "Balance differs from the one that was seen"),
     /**
@@ -83,7 +83,7 @@ enum IntakeProblem implements ProblemCode {
      * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund.
      * Retry later, with the same key.
      */
-    BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
+    BALANCE_RESERVED(422, "More than what is left of the payment for now"),
     /**
      * The amount is more than the caller may still refund today in this currency. Retry with the same key after 00:00
      * UTC, or when the limit is raised.
@@ -95,7 +95,7 @@ enum IntakeProblem implements ProblemCode {
      */
     PAYMENT_CONFLICT(409, "Payment exists and differs"),
     /** The provider may have taken the refund, so it cannot be cancelled. Wait for its outcome. */
-    ALREADY_BEGUN(409, "Refund already begun"),
+    ALREADY_SENT(409, "Refund already begun"),
     /** The refund has ended, so it cannot be cancelled. Read its state. */
     ALREADY_CLOSED(409, "Refund already closed"),
     /**
@@ -117,17 +117,19 @@ enum IntakeProblem implements ProblemCode {
         this.title = title;
     }
 
-    /** Turns the store's refusal of a refund or payment into an HTTP problem with the same code. */
-    static ProblemException of(RefusalCode code, String message) {
+    /** Turns the store's rejection of a refund or payment into an HTTP problem with the same code. */
+    static ProblemException of(RejectionCode code, String message) {
         return new ProblemException(
-                valueOf(code.name()), message, code == RefusalCode.PROVIDER_UNAVAILABLE ? Duration.ofSeconds(1) : null);
+                valueOf(code.name()),
+                message,
+                code == RejectionCode.PROVIDER_UNAVAILABLE ? Duration.ofSeconds(1) : null);
     }
 
     /** As above, with the field {@code refundable_minor} if the rejection has it. */
-    static ProblemException of(AcceptAnswer.Refused refused) {
-        ProblemException problem = of(refused.code(), refused.message());
-        if (refused.refundableMinor() != null) {
-            problem.getBody().setProperty("refundable_minor", refused.refundableMinor());
+    static ProblemException of(IntakeResult.Rejected rejected) {
+        ProblemException problem = of(rejected.code(), rejected.message());
+        if (rejected.refundableMinor() != null) {
+            problem.getBody().setProperty("refundable_minor", rejected.refundableMinor());
         }
         return problem;
     }

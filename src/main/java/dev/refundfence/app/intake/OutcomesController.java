@@ -24,7 +24,7 @@ class OutcomesController {
     /**
      * Lists the refunds that have ended, or got another outcome, since the cursor. An outcome is listed from a minute after it has happened.
      *
-     * @param cursor The {@code next_cursor} of the page before. Without one that can be continued, the reply has {@code gap} set and a
+     * @param cursor The {@code next_cursor} of the page before. Without one that can be continued, the response has {@code gap} set and a
      *     cursor that can.
      */
     @GetMapping("/v1/outcomes")

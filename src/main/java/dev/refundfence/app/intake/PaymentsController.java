@@ -10,7 +10,7 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundSearch;
@@ -167,7 +167,7 @@ class PaymentsController {
 
     /**
      * Replaces a registration that was wrong. The provider's id of the payment can change until a refund was sent and may have paid,
-     * so a payment whose sends were all refused can still be corrected once those refunds have ended. The provider and the currency can
+     * so a payment whose sends were all rejected can still be corrected once those refunds have ended. The provider and the currency can
      * change until the provider has taken a refund, and the seller until the first send. The amount can always change, but not below
      * what was already paid back. Unfinished refunds keep their amounts, so first cancel any that is wrong too.
      */
@@ -185,13 +185,14 @@ class PaymentsController {
         return toResponse(paymentId, registrations.correct(parseOrThrow(caller.getName(), paymentId, body)));
     }
 
-    private static ResponseEntity<PaymentResponse> toResponse(String paymentId, RegisterAnswer answer) {
+    private static ResponseEntity<PaymentResponse> toResponse(String paymentId, RegistrationResult answer) {
         return switch (answer) {
-            case RegisterAnswer.Registered r ->
+            case RegistrationResult.Registered r ->
                 Created.at("/v1/payments/" + PaymentIds.toPathSegment(paymentId))
                         .body(PaymentResponse.of(paymentId, r.payment()));
-            case RegisterAnswer.AlreadyRegistered s -> ResponseEntity.ok(PaymentResponse.of(paymentId, s.payment()));
-            case RegisterAnswer.Refused r -> throw IntakeProblem.of(r.code(), r.message());
+            case RegistrationResult.AlreadyRegistered s ->
+                ResponseEntity.ok(PaymentResponse.of(paymentId, s.payment()));
+            case RegistrationResult.Rejected r -> throw IntakeProblem.of(r.code(), r.message());
         };
     }
 
@@ -231,8 +232,8 @@ class PaymentsController {
                 refunds.page(RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN).items().stream()
                         .map(refund -> RefundResponse.of(refund, false))
                         .toList();
-        List<OutsideMoneyResponse> outside = payments.outsideMoney(caller, storedId, MAX_REFUNDS_SHOWN).stream()
-                .map(OutsideMoneyResponse::of)
+        List<ExternalMoneyResponse> outside = payments.externalMoney(caller, storedId, MAX_REFUNDS_SHOWN).stream()
+                .map(ExternalMoneyResponse::of)
                 .toList();
         return PaymentResponse.of(paymentId, stored, newest, outside);
     }
@@ -240,7 +241,7 @@ class PaymentsController {
     private static ValidPaymentRequest parseOrThrow(String caller, String paymentId, PaymentBody body) {
         return switch (PaymentRequestValidator.parse(caller, paymentId, body.toRequest())) {
             case PaymentRequestValidator.Parsed fine -> fine.request();
-            case PaymentRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
+            case PaymentRequestValidator.Rejected wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
         };
     }
 
@@ -280,15 +281,15 @@ class PaymentsController {
      * @param capturedMinor What was captured.
      * @param reservedMinor The sum of its unfinished refunds.
      * @param refundedMinor What its succeeded refunds have paid, as the provider last confirmed it.
-     * @param outsideMinor What the customer got back in other ways than this service's refunds, such as chargebacks (see
+     * @param externalMinor What the customer got back in other ways than this service's refunds, such as chargebacks (see
      *     docs/explanation/outflows.md).
      * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
      * @param providerLimitMinor The most that the provider can refund in total, if it has shown less than was captured, as for a payment
      *     that was partly paid with a voucher.
      * @param refundableMinor What can still be refunded.
      * @param disputed Whether you have marked it as disputed, or its provider reports an open dispute.
-     * @param refunds Its newest 100 refunds. Only the reply to GET has them.
-     * @param outside The newest 100 money movements behind {@code outside_minor}. Only the reply to GET has them.
+     * @param refunds Its newest 100 refunds. Only the response to GET has them.
+     * @param outside The newest 100 money movements behind {@code external_minor}. Only the response to GET has them.
      */
     record PaymentResponse(
             String paymentId,
@@ -301,13 +302,13 @@ class PaymentsController {
             long capturedMinor,
             long reservedMinor,
             long refundedMinor,
-            long outsideMinor,
+            long externalMinor,
             long excessMinor,
             @Nullable Long providerLimitMinor,
             long refundableMinor,
             boolean disputed,
             @Nullable List<RefundResponse> refunds,
-            @Nullable List<OutsideMoneyResponse> outside) {
+            @Nullable List<ExternalMoneyResponse> outside) {
 
         static PaymentResponse of(String paymentId, StoredPayment stored) {
             return of(paymentId, stored, null, null);
@@ -317,7 +318,7 @@ class PaymentsController {
                 String paymentId,
                 StoredPayment stored,
                 @Nullable List<RefundResponse> refunds,
-                @Nullable List<OutsideMoneyResponse> outside) {
+                @Nullable List<ExternalMoneyResponse> outside) {
             String storedId = stored.payment().paymentId();
             return new PaymentResponse(
                     paymentId,
@@ -330,7 +331,7 @@ class PaymentsController {
                     stored.payment().captured().minor(),
                     stored.reservedMinor(),
                     stored.refundedMinor(),
-                    stored.outsideMinor(),
+                    stored.externalMinor(),
                     stored.excessMinor(),
                     stored.providerLimitMinor(),
                     stored.refundableMinor(),
@@ -353,7 +354,7 @@ class PaymentsController {
      *     {@code earlier_refunds}).
      * @param since Since when it lowers the refundable amount.
      */
-    record OutsideMoneyResponse(
+    record ExternalMoneyResponse(
             String kind,
             String reference,
             String state,
@@ -363,10 +364,10 @@ class PaymentsController {
             String source,
             @Nullable Instant since) {
 
-        static OutsideMoneyResponse of(PaymentBooks.OutflowEntry entry) {
+        static ExternalMoneyResponse of(PaymentBooks.OutflowEntry entry) {
             Outflow outflow = entry.outflow();
             Money amount = outflow.amount();
-            return new OutsideMoneyResponse(
+            return new ExternalMoneyResponse(
                     outflow.kind().word(),
                     outflow.reference(),
                     outflow.state().word(),

@@ -4,7 +4,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidPaymentRequest;
@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code already_paid}, {@code manual_payout} or {@code dispute_lost}.
  * @param refundableMinor What was left of the payment when this request was rejected with {@code exceeds_refundable}. Otherwise it is
  *     absent. The payment shows what is left now.
- * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and the provider would
- *     answer the old key by replaying the refusal.
+ * @param providerKey The idempotency key that we give the provider. It changes if a rejected refund is sent again and the provider would
+ *     answer the old key by replaying the rejection.
  * @param providerRefundId The provider's id of the refund.
  * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
  * @param firstSentAt When its first send began.
@@ -146,7 +146,7 @@ record RefundResponse(
     }
 
     /** Builds the response from the values that were just stored, without reading the row. */
-    static RefundResponse ofNewlyAccepted(ValidRefundRequest request, AcceptAnswer.Accepted accepted) {
+    static RefundResponse ofNewlyAccepted(ValidRefundRequest request, IntakeResult.Accepted accepted) {
         RefundKey key = request.key();
         RefundStatus refund = accepted.refund();
         ValidPaymentRequest carried = request.payment();

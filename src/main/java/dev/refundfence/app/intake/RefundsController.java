@@ -25,10 +25,10 @@ import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.SignedRequestFilter;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -86,7 +86,7 @@ class RefundsController {
     private static final String WAIT_APPLIED = "wait=N, if the request was allowed to wait for up to N seconds";
 
     private final RefundRequests requests;
-    private final RejectedRequests rejected;
+    private final RejectedRequests rejectedRequests;
     private final Withdrawals withdrawals;
     private final RefundQueries refunds;
     private final RefundSearch search;
@@ -95,14 +95,14 @@ class RefundsController {
 
     RefundsController(
             RefundRequests requests,
-            RejectedRequests rejected,
+            RejectedRequests rejectedRequests,
             Withdrawals withdrawals,
             RefundQueries refunds,
             RefundSearch search,
             QueuePositions queuePositions,
             WaitingRequests waiting) {
         this.requests = requests;
-        this.rejected = rejected;
+        this.rejectedRequests = rejectedRequests;
         this.withdrawals = withdrawals;
         this.refunds = refunds;
         this.search = search;
@@ -117,8 +117,8 @@ class RefundsController {
      *     as yours.
      * @param payment The payment, which is registered first unless it is already. Leave it out for a registered payment.
      * @param amountMinor The amount to refund. It is required, unless {@code all} is true.
-     * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. The reply has the amount.
-     * @param seenRefundableMinor The payment's {@code refundable_minor} as you believe it to be. If it is another, a new key is refused with
+     * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. The response has the amount.
+     * @param seenRefundableMinor The payment's {@code refundable_minor} as you believe it to be. If it is another, a new key is rejected with
      *     {@code balance_changed}. A repeated request is answered as always.
      * @param currency The payment's currency.
      * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeated request may give
@@ -146,7 +146,7 @@ class RefundsController {
             @Nullable Boolean bulk) {}
 
     /**
-     * Asks for a refund. It is safe to repeat with the same key: the reply is then the stored refund, with
+     * Asks for a refund. It is safe to repeat with the same key: the response is then the stored refund, with
      * {@code replayed} set.
      */
     @PostMapping
@@ -217,11 +217,11 @@ class RefundsController {
 
     /**
      * Stores the refund, or returns the one already stored under its idempotency key. To save a commit, it first tries to store the
-     * signature's nonce in the refund's transaction. If that stores nothing, the nonce is stored on its own, or refused as a replay.
+     * signature's nonce in the refund's transaction. If that stores nothing, the nonce is stored on its own, or rejected as a replay.
      */
     private RefundResponse accept(RefundRequest refundRequest, @Nullable RequestNonce nonce) {
         var parsed = RefundRequestValidator.parse(refundRequest);
-        AcceptAnswer.Accepted withNonce =
+        IntakeResult.Accepted withNonce =
                 nonce != null && refundRequest.payment() == null && parsed instanceof RefundRequestValidator.Parsed fine
                         ? requests.intake()
                                 .tryToAccept(
@@ -229,29 +229,30 @@ class RefundsController {
                                         sql -> SeenNonces.insert(sql, nonce.caller(), nonce.path(), nonce.value()))
                         : null;
         if (nonce != null && withNonce == null) {
-            nonce.recordOrRefuse();
+            nonce.recordOrReject();
         } else if (nonce != null) {
             nonce.markRecorded();
         }
         ValidRefundRequest request = switch (parsed) {
             case RefundRequestValidator.Parsed fine -> fine.request();
-            case RefundRequestValidator.Refused wrong ->
-                throw recordRejection(refundRequest, new AcceptAnswer.Refused(wrong.code(), wrong.message()));
+            case RefundRequestValidator.Rejected wrong ->
+                throw recordRejection(refundRequest, new IntakeResult.Rejected(wrong.code(), wrong.message()));
         };
         return switch (withNonce == null ? requests.accept(request, Requester.SHOP) : withNonce) {
-            case AcceptAnswer.Accepted accepted -> RefundResponse.ofNewlyAccepted(request, accepted);
-            case AcceptAnswer.AlreadyAccepted before -> loadResponse(request.key(), true);
-            case AcceptAnswer.Refused refused -> throw recordRejection(refundRequest, refused);
-            case AcceptAnswer.Conflict conflict ->
+            case IntakeResult.Accepted accepted -> RefundResponse.ofNewlyAccepted(request, accepted);
+            case IntakeResult.AlreadyAccepted before -> loadResponse(request.key(), true);
+            case IntakeResult.Rejected rejected -> throw recordRejection(refundRequest, rejected);
+            case IntakeResult.Conflict conflict ->
                 throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, conflict.message());
         };
     }
 
-    private ProblemException recordRejection(RefundRequest request, AcceptAnswer.Refused refused) {
+    private ProblemException recordRejection(RefundRequest request, IntakeResult.Rejected rejected) {
         RefundKey key = RefundRequestValidator.keyIfValid(request);
-        AcceptAnswer.Refused answer = key == null
-                ? refused
-                : rejected.record(key, request.paymentId(), request.amountMinor(), request.currency(), refused);
+        IntakeResult.Rejected answer = key == null
+                ? rejected
+                : rejectedRequests.record(
+                        key, request.paymentId(), request.amountMinor(), request.currency(), rejected);
         return IntakeProblem.of(answer);
     }
 
@@ -262,12 +263,13 @@ class RefundsController {
         // Only a refund request has a body here, and its caller and key are checked before that is parsed.
         if (problem.code().equals(RequestProblem.BODY_INVALID.word()) && http.getAttribute(BODY_WAS_PARSED) == null) {
             // The parser's message is not stored, because it may quote personal data.
-            var malformed = new AcceptAnswer.Refused(
-                    RefusalCode.BODY_INVALID,
+            var malformed = new IntakeResult.Rejected(
+                    RejectionCode.BODY_INVALID,
                     "body: it is not valid JSON, or a field is missing, unknown or of the wrong type; the response names it");
             RefundKey key = parseKey(http.getUserPrincipal().getName(), http.getHeader(IDEMPOTENCY_KEY));
-            AcceptAnswer.Refused answer = rejected.record(key, paymentIdIfReadable(http), null, null, malformed);
-            if (answer.code() == RefusalCode.OPERATION_KEY_CANCELLED) {
+            IntakeResult.Rejected answer =
+                    rejectedRequests.record(key, paymentIdIfReadable(http), null, null, malformed);
+            if (answer.code() == RejectionCode.OPERATION_KEY_CANCELLED) {
                 ProblemWriter.write(response, IntakeProblem.of(answer));
                 return;
             }
@@ -322,24 +324,25 @@ class RefundsController {
     CancelResponse cancel(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
         return switch (withdrawals.cancel(key)) {
-            case CancelAnswer.Cancelled cancelled -> toCancelResponse(key);
-            case CancelAnswer.CancelledBeforeRequest tombstone -> toCancelResponse(key);
-            case CancelAnswer.AlreadyBegun begun ->
+            case CancellationResult.Cancelled cancelled -> toCancelResponse(key);
+            case CancellationResult.CancelledBeforeRequest tombstone -> toCancelResponse(key);
+            case CancellationResult.AlreadySent begun ->
                 throw new ProblemException(
-                        IntakeProblem.ALREADY_BEGUN,
+                        IntakeProblem.ALREADY_SENT,
                         "the refund was already sent to " + begun.status().provider()
                                 + ", so it cannot be cancelled. Wait for its outcome, and do not request it again");
-            case CancelAnswer.Closed closed ->
+            case CancellationResult.Closed closed ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_CLOSED,
                         "the refund has ended in the state "
                                 + closed.status().state().word() + ", so it cannot be cancelled");
-            case CancelAnswer.InProgress busy ->
+            case CancellationResult.InProgress busy ->
                 throw new ProblemException(
                         IntakeProblem.IN_PROGRESS,
                         "a worker is processing it, or it may have been paid in another way; try again after Retry-After",
                         busy.retryAfter());
-            case CancelAnswer.NotFound never -> throw new IllegalStateException("an unknown key gets a tombstone");
+            case CancellationResult.NotFound never ->
+                throw new IllegalStateException("an unknown key gets a tombstone");
         };
     }
 

@@ -46,7 +46,7 @@ final class WaitingRequests implements InitializingBean, AutoCloseable {
      * How a wait has ended.
      *
      * @param limit how long the request was allowed to wait
-     * @param refund as it is now; empty after a time-out, a failure of the database or a shutdown
+     * @param refund as it is now; empty after a timeout, a failure of the database or a shutdown
      */
     record Result(Duration limit, Optional<RefundWithExtras> refund) {}
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bulkhead implements ServletRequestListener {
 
-    /** How long the sender of a refused request is told to wait before sending it again. */
+    /** How long the sender of a rejected request is told to wait before sending it again. */
     public static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private static final String PERMIT_ATTRIBUTE = Permit.class.getName();
@@ -90,12 +90,12 @@ public final class Bulkhead implements ServletRequestListener {
     private final Map<SemaphoreKey, Semaphore> semaphores = new ConcurrentHashMap<>();
 
     /** The HTTP problem for a principal that already has its maximum of work in progress. */
-    public enum Refusal implements ProblemCode {
+    public enum Rejection implements ProblemCode {
         /**
          * The sender has too many requests in progress, or its previous file is not stored yet. Nothing
          * was done, so wait as {@code Retry-After} says and send it again.
          */
-        TOO_MANY_AT_ONCE;
+        TOO_MANY_CONCURRENT_REQUESTS;
 
         @Override
         public int status() {
@@ -140,7 +140,7 @@ public final class Bulkhead implements ServletRequestListener {
         Permit permit = tryAcquire(who, work);
         if (permit == null) {
             throw new ProblemException(
-                    Refusal.TOO_MANY_AT_ONCE,
+                    Rejection.TOO_MANY_CONCURRENT_REQUESTS,
                     "nothing was done, because " + who.kind() + " " + who.name() + " already has " + work.limit + " "
                             + work.nameInMessage + " in progress; wait a moment, then send the same request again",
                     RETRY_AFTER);

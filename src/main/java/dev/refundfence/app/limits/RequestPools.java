@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Gives HTTP requests their own connection pools, with short time-outs. When the database blocks writes, background workers and write
+ * Gives HTTP requests their own connection pools, with short timeouts. When the database blocks writes, background workers and write
  * requests exhaust their pools, but read requests still get a connection. Thread-safe.
  */
 public final class RequestPools implements Filter, AutoCloseable {

@@ -71,9 +71,9 @@ public final class ProviderCallObserver {
 
     private static String outcomeTag(@Nullable Object result) {
         return switch (result) {
-            case ProviderResult reply -> reply.outcome().word();
+            case ProviderResult response -> response.outcome().word();
             case PaymentResult payment -> outcomeTag(payment.read());
-            case PaymentRead.NoAnswer missing -> outcomeTag(missing.notSent());
+            case PaymentRead.NoResponse missing -> outcomeTag(missing.notSent());
             case NotSent unread -> unread.reason() == StopReason.PAYMENT_NOT_FOUND ? "not_found" : "not_shown";
             case null -> "none";
             default -> "shown";

@@ -1,12 +1,12 @@
 package dev.refundfence.app.metrics;
 
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.refund.WriteResult;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -36,12 +36,12 @@ class RefundMetrics implements Consumer<MetricEvent> {
         this.registry = registry;
         // Register these counters at zero. Alerts fire on an increase, and Prometheus sees none in a counter that first
         // appears with the value 1.
-        startAtZero("refund.requests", "answer", RefusalCode.DAILY_LIMIT_EXCEEDED.word());
-        startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_MISSING.word());
-        startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_INVALID.word());
+        startAtZero("refund.requests", "answer", RejectionCode.DAILY_LIMIT_EXCEEDED.word());
+        startAtZero("refund.requests", "answer", RejectionCode.SIGNATURE_MISSING.word());
+        startAtZero("refund.requests", "answer", RejectionCode.SIGNATURE_INVALID.word());
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
-        startAtZero("refund.calls.refused", "why", StopReason.REQUEST_INVALID.word());
+        startAtZero("refund.calls.rejected", "why", StopReason.REQUEST_INVALID.word());
         startAtZero("refund.admissions.expired");
         startAtZero("refund.stale.attempts.blocked", "cause", "write");
         startAtZero("refund.stale.attempts.blocked", "cause", "begin");
@@ -58,13 +58,13 @@ class RefundMetrics implements Consumer<MetricEvent> {
             case MetricEvent.RefundRequested asked -> countRefundRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->
                 increment("refund.claims", "answer", claim.answer().result().word());
-            case MetricEvent.ProviderCallRequested call -> countCallIfRefused(call.answer());
+            case MetricEvent.ProviderCallRequested call -> countCallIfRejected(call.answer());
             case MetricEvent.ResultWriteRequested write -> {
-                if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
+                if (write.answer().result() == WriteResult.Result.SUPERSEDED) {
                     increment("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
-            case MetricEvent.LateReply late -> increment("refund.stale.attempts.blocked", "cause", "call_result");
+            case MetricEvent.LateResponse late -> increment("refund.stale.attempts.blocked", "cause", "call_result");
             case MetricEvent.ClaimTakenOver taken -> increment("refund.takeovers");
             case MetricEvent.EvidenceStored seen ->
                 increment("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
@@ -74,26 +74,26 @@ class RefundMetrics implements Consumer<MetricEvent> {
     }
 
     // A repeat of a refund request that was already accepted is not counted.
-    private void countRefundRequest(AcceptAnswer answer) {
+    private void countRefundRequest(IntakeResult answer) {
         switch (answer) {
-            case AcceptAnswer.Accepted a -> increment("refund.requests", "answer", "accepted");
-            case AcceptAnswer.AlreadyAccepted a -> {}
-            case AcceptAnswer.Refused r ->
+            case IntakeResult.Accepted a -> increment("refund.requests", "answer", "accepted");
+            case IntakeResult.AlreadyAccepted a -> {}
+            case IntakeResult.Rejected r ->
                 increment("refund.requests", "answer", r.code().word());
-            case AcceptAnswer.Conflict c -> increment("refund.requests", "answer", "operation_key_conflict");
+            case IntakeResult.Conflict c -> increment("refund.requests", "answer", "operation_key_conflict");
         }
     }
 
-    private void countCallIfRefused(BeginAnswer answer) {
+    private void countCallIfRejected(BeginCallResult answer) {
         switch (answer) {
-            case BeginAnswer.Begun begun -> {}
-            case BeginAnswer.AlreadyBegun copy -> increment("refund.calls.refused", "why", "already_begun");
-            case BeginAnswer.Superseded stale -> {
-                increment("refund.calls.refused", "why", "superseded");
+            case BeginCallResult.Begun begun -> {}
+            case BeginCallResult.AlreadySent copy -> increment("refund.calls.rejected", "why", "already_sent");
+            case BeginCallResult.Superseded stale -> {
+                increment("refund.calls.rejected", "why", "superseded");
                 increment("refund.stale.attempts.blocked", "cause", "begin");
             }
-            case BeginAnswer.Refused refused ->
-                increment("refund.calls.refused", "why", refused.reason().word());
+            case BeginCallResult.Rejected rejected ->
+                increment("refund.calls.rejected", "why", rejected.reason().word());
         }
     }
 

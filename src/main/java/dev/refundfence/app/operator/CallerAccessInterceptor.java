@@ -22,8 +22,8 @@ import org.springframework.web.servlet.HandlerMapping;
  * ({@code /desk}) and the operator API. For an operator who is limited to the caller {@code shop}:
  *
  * <ol>
- *   <li>a handler without {@link CallerScoped} is refused, such as the providers' page, the audit log and every new route;
- *   <li>a request whose parameter or path variable {@code caller} names another caller is refused;
+ *   <li>a handler without {@link CallerScoped} is rejected, such as the providers' page, the audit log and every new route;
+ *   <li>a request whose parameter or path variable {@code caller} names another caller is rejected;
  *   <li>the rest runs with {@link VisibleCallers}, so that lists, search, batches and proposals have only the rows of {@code shop}.
  * </ol>
  */
@@ -33,7 +33,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
     private static final String OPEN_API_PATH = "/operator/v1/api-docs";
 
     // Values of the parameter "cause" whose lists under /desk/many mix the entries of all callers, so a limited
-    // operator is refused.
+    // operator is rejected.
     private static final Set<String> CROSS_CALLER_CAUSES = Set.of("orphans", "events");
 
     /** Whether this thread serves an operator who may not see all callers. */

@@ -32,7 +32,7 @@ public record ControlsBody(
         }
         if (requestsPerSecond != null && !(requestsPerSecond >= MIN_RATE && requestsPerSecond <= MAX_RATE)) {
             throw StrictJson.invalid("requests_per_second must be between 0.001 and 100000;"
-                    + " to stop sends, give sends_paused: look-ups must go on");
+                    + " to stop sends, give sends_paused: lookups must go on");
         }
         return new Change(sendsPaused, requestsPerSecond, parseChangedAt());
     }

@@ -14,7 +14,7 @@ public enum OperatorProblem implements ProblemCode {
      */
     HTTPS_REQUIRED(403, "HTTPS required"),
     /** A page of another site made the request. Call the API from a program, or use the desk (the operators' web UI). */
-    ORIGIN_FOREIGN(403, "Foreign origin"),
+    CROSS_ORIGIN_REQUEST(403, "Foreign origin"),
     /** There were too many attempts to log in. Wait as {@code Retry-After} says. */
     TOO_MANY_LOGINS(429, "Too many logins"),
     /** The operator is unknown, or the password or token is wrong. Check them. */
@@ -25,7 +25,7 @@ public enum OperatorProblem implements ProblemCode {
      */
     ROLE_MISSING(403, "Role missing"),
     /** You proposed this decision, or asked for this refund, yourself. Another person must approve it. */
-    OWN_RESOLUTION(403, "Own resolution"),
+    SELF_APPROVAL(403, "Own resolution"),
 
     /** The field {@code evidence} is empty. Say what you checked. */
     EVIDENCE_MISSING(422, "Evidence missing"),
@@ -63,12 +63,12 @@ public enum OperatorProblem implements ProblemCode {
      */
     NOT_APPLICABLE(409, "Not applicable"),
     /** This resolution cannot be taken for many refunds at once. Decide each refund by itself. */
-    NOT_IN_BULK(409, "Not in bulk"),
+    BULK_NOT_SUPPORTED(409, "Not in bulk"),
     /**
      * The resolution assumes that the refund is unpaid, but a payout (outflow) is recorded for it. Confirm the refund as paid, or have two
      * operators dismiss that outflow.
      */
-    OUTFLOW_COUNTS(409, "Outflow counts"),
+    PAYOUT_RECORDED(409, "Outflow counts"),
     /**
      * Another refund, chargeback or transfer may already have paid the customer for the same thing. Wait until we have asked the provider
      * about it, or decide {@code already_paid} or {@code both_owed} first.
@@ -95,9 +95,9 @@ public enum OperatorProblem implements ProblemCode {
      * The provider may have forgotten our idempotency key, so sending again could pay the refund twice. Find out at the provider what
      * happened, and choose another resolution.
      */
-    KEY_TOO_OLD(409, "Key too old"),
+    PROVIDER_KEY_EXPIRED(409, "Key too old"),
     /** The provider may have paid the refund, so it cannot be cancelled. Wait for its outcome, or decide its review. */
-    ALREADY_BEGUN(409, "Refund already begun"),
+    ALREADY_SENT(409, "Refund already begun"),
     /** The refund has ended, so it cannot be cancelled. Read its state. */
     ALREADY_CLOSED(409, "Refund already closed"),
     /** The refund cannot be cancelled now, for example because a worker is processing it. Wait as {@code Retry-After} says, and try again. */
@@ -135,17 +135,17 @@ public enum OperatorProblem implements ProblemCode {
      * The settlement file is malformed, incomplete, or another provider's report. Download it again, and upload it
      * unchanged (see docs/how-to/close-the-day.md).
      */
-    FILE_REFUSED(422, "File refused"),
+    FILE_INVALID(422, "File rejected"),
     /**
      * The settlement file seems to be another account's, or cut short. If it is right, upload it again with
      * {@code force=true}.
      */
-    FILE_DOUBTFUL(422, "File doubtful"),
+    FILE_SUSPICIOUS(422, "File doubtful"),
     /**
      * The settlement file is not yet compared with our records. Wait until its state is {@code done}, or upload it again if it is
      * {@code interrupted}.
      */
-    FILE_NOT_DONE(409, "File not done"),
+    FILE_NOT_PROCESSED(409, "File not done"),
     /** No unexplained difference between the settlement file and our records has this {@code digest}. Read the file's statement again. */
     DIFFERENCE_CHANGED(409, "Difference changed"),
     /** Other settlement files are being stored. Upload this one again in a minute. */

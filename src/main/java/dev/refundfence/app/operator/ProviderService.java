@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses and resumes sending refunds to a provider, and sets its rate limit.  The controller checks the operator's role. Refusals are thrown as
+ * Pauses and resumes sending refunds to a provider, and sets its rate limit.  The controller checks the operator's role. Rejections are thrown as
  * {@link ProblemException}. Thread-safe.
  */
 public final class ProviderService {
@@ -30,7 +30,7 @@ public final class ProviderService {
         changeControls(provider, new ControlsBody(true, null, null, reason), operator);
     }
 
-    /** Resumes sending. Refused unless the pause last changed at {@code seenChangedAt}, and in recovery mode. */
+    /** Resumes sending. Rejected unless the pause last changed at {@code seenChangedAt}, and in recovery mode. */
     public void resume(String provider, Instant seenChangedAt, String reason, String operator) {
         changeControls(provider, new ControlsBody(false, null, seenChangedAt.toString(), reason), operator);
     }

@@ -4,7 +4,7 @@ import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -57,7 +57,7 @@ public final class RefundRequestService {
     /**
      * What has become of an operator's request for a refund.
      *
-     * @param status {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail.
+     * @param status {@code accepted}, {@code already_accepted}, or {@code rejected} with a code and its detail.
      * @param awaitsApproval Whether the refund waits for another operator's approval. False if it is within the limits for acting alone.
      * @param refundableMinor What was left of the payment. Only the code {@code exceeds_refundable} has it.
      */
@@ -99,8 +99,8 @@ public final class RefundRequestService {
                 refund.seenRefundableMinor(),
                 refund.providerFields());
         return switch (RefundRequestValidator.parse(refundRequest)) {
-            case RefundRequestValidator.Refused wrong ->
-                refused(refund, wrong.code().word(), wrong.message(), null);
+            case RefundRequestValidator.Rejected wrong ->
+                rejected(refund, wrong.code().word(), wrong.message(), null);
             case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
                 toRequestResult(
                         refund,
@@ -110,13 +110,13 @@ public final class RefundRequestService {
         };
     }
 
-    private static RequestResult toRequestResult(OperatorRefund refund, AcceptAnswer answer) {
+    private static RequestResult toRequestResult(OperatorRefund refund, IntakeResult answer) {
         return switch (answer) {
-            case AcceptAnswer.Accepted now -> accepted(refund, "accepted", now.refund());
-            case AcceptAnswer.AlreadyAccepted before -> accepted(refund, "already_accepted", before.refund());
-            case AcceptAnswer.Refused refusal ->
-                refused(refund, refusal.code().word(), refusal.message(), refusal.refundableMinor());
-            case AcceptAnswer.Conflict conflict -> refused(refund, "operation_key_conflict", conflict.message(), null);
+            case IntakeResult.Accepted now -> accepted(refund, "accepted", now.refund());
+            case IntakeResult.AlreadyAccepted before -> accepted(refund, "already_accepted", before.refund());
+            case IntakeResult.Rejected rejection ->
+                rejected(refund, rejection.code().word(), rejection.message(), rejection.refundableMinor());
+            case IntakeResult.Conflict conflict -> rejected(refund, "operation_key_conflict", conflict.message(), null);
         };
     }
 
@@ -125,9 +125,9 @@ public final class RefundRequestService {
         return new RequestResult(refund.caller(), refund.operationKey(), status, awaitsApproval, null, null, null);
     }
 
-    private static RequestResult refused(
+    private static RequestResult rejected(
             OperatorRefund refund, String code, String detail, @Nullable Long refundableMinor) {
         return new RequestResult(
-                refund.caller(), refund.operationKey(), "refused", false, code, detail, refundableMinor);
+                refund.caller(), refund.operationKey(), "rejected", false, code, detail, refundableMinor);
     }
 }

@@ -22,7 +22,7 @@ public final class RequestSecurityChecks {
 
     private RequestSecurityChecks() {}
 
-    /** Refuses a request without TLS, because it carries a password or key, unless it comes directly from this machine. */
+    /** Rejects a request without TLS, because it carries a password or key, unless it comes directly from this machine. */
     public static @Nullable ProblemDetail checkTls(HttpServletRequest request) {
         InetAddress from = remoteAddress(request);
         // Tomcat removes a trusted proxy's forwarding header, so a remaining header means that an untrusted proxy sent
@@ -44,7 +44,7 @@ public final class RequestSecurityChecks {
                         .allMatch(own::equalsIgnoreCase);
         return isSameOrigin
                 ? null
-                : OperatorProblem.ORIGIN_FOREIGN.toProblem("requests from pages of other sites are refused");
+                : OperatorProblem.CROSS_ORIGIN_REQUEST.toProblem("requests from pages of other sites are rejected");
     }
 
     /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */

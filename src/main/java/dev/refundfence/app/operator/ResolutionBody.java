@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * from the login, never from the body.
  *
  * @param resolution What is decided: one of the {@code choices} that were shown (see docs/how-to/reviews.md).
- * @param version The {@code version} that was shown with the refund or payment. The decision is refused if that has changed.
+ * @param version The {@code version} that was shown with the refund or payment. The decision is rejected if that has changed.
  * @param evidence What you checked, in at most 500 characters.
  * @param reason Why, in at most 500 characters.
  * @param providerRefundId Only for {@code confirm_succeeded}: the provider's refund that moved the money.

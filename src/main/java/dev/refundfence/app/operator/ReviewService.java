@@ -2,7 +2,7 @@ package dev.refundfence.app.operator;
 
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemCode;
@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes operators' decisions about refunds and payments to {@link Resolutions}, which checks and applies them. Refusals are thrown as
+ * Passes operators' decisions about refunds and payments to {@link Resolutions}, which checks and applies them. Rejections are thrown as
  * {@link ProblemException}. Thread-safe.
  */
 public final class ReviewService {
@@ -70,22 +70,22 @@ public final class ReviewService {
         return outcomeOrThrow(resolutions.reject(id, ResolutionBody.requireText("reason", reason), operator));
     }
 
-    /** Converts and logs the store's answer. Throws a {@link ProblemException} for a refusal. */
-    private static Outcome outcomeOrThrow(ResolutionAnswer answer) {
+    /** Converts and logs the store's answer. Throws a {@link ProblemException} for a rejection. */
+    private static Outcome outcomeOrThrow(ResolutionResult answer) {
         Outcome outcome = switch (answer) {
-            case ResolutionAnswer.Applied applied -> new Outcome(applied.id(), "applied");
-            case ResolutionAnswer.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");
-            case ResolutionAnswer.Rejected(long id) -> new Outcome(id, "rejected");
-            case ResolutionAnswer.Refused refused -> throw toProblem(refused);
+            case ResolutionResult.Applied applied -> new Outcome(applied.id(), "applied");
+            case ResolutionResult.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");
+            case ResolutionResult.ProposalRejected(long id) -> new Outcome(id, "rejected");
+            case ResolutionResult.Rejected rejected -> throw toProblem(rejected);
         };
         LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
         return outcome;
     }
 
-    public static ProblemException toProblem(ResolutionAnswer.Refused refused) {
-        ProblemCode code = refused.obstacle() == ResolutionAnswer.Obstacle.NOT_FOUND
+    public static ProblemException toProblem(ResolutionResult.Rejected rejected) {
+        ProblemCode code = rejected.obstacle() == ResolutionResult.Obstacle.NOT_FOUND
                 ? RequestProblem.NOT_FOUND
-                : OperatorProblem.valueOf(refused.obstacle().name());
-        return new ProblemException(code, refused.detail(), refused.retryAfter());
+                : OperatorProblem.valueOf(rejected.obstacle().name());
+        return new ProblemException(code, rejected.detail(), rejected.retryAfter());
     }
 }

@@ -56,7 +56,7 @@ import org.springframework.web.client.RestTemplate;
 
 /**
  * Connects Spring Security to the OpenID Connect issuer, and turns its tokens into operators and their roles
- * (docs/how-to/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on while it is down. Each refusal is a
+ * (docs/how-to/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on while it is down. Each rejection is a
  * {@link ProblemException}. Thread-safe.
  */
 public final class SingleSignOn {
@@ -102,7 +102,7 @@ public final class SingleSignOn {
     public SingleSignOn(SsoProperties settings, SsoAccounts accounts) {
         this.settings = settings;
         this.accounts = accounts;
-        // Spring Security's own clients have no time-outs.
+        // Spring Security's own clients have no timeouts.
         var requests = new JdkClientHttpRequestFactory(HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(Issuer.HTTP_TIMEOUT)
@@ -278,7 +278,7 @@ public final class SingleSignOn {
     }
 
     // An empty groups claim takes the account's roles away. A missing one says nothing about the roles, so the login is
-    // refused.
+    // rejected.
     private Collection<?> groupsOrThrow(Map<String, Object> token) {
         String claim = settings.groupsClaim();
         Object groups = token.get(claim);
@@ -297,7 +297,7 @@ public final class SingleSignOn {
         try {
             return decoder.decode(token);
         } catch (BadJwtException e) {
-            throw credentialsInvalid("the token is refused: " + describe(e));
+            throw credentialsInvalid("the token is rejected: " + describe(e));
         } catch (JwtException e) {
             // RateLimitReachedException means that the issuer's keys were loaded just now and lack the token's key.
             // That is the token's fault, not an outage.

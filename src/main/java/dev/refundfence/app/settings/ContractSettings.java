@@ -11,21 +11,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Overrides for a provider's contract, which is our list of what the provider guarantees. A look-up asks the provider for a refund's
+ * Overrides for a provider's contract, which is our list of what the provider guarantees. A lookup asks the provider for a refund's
  * status. A null value keeps the adapter's default.
  *
- * @param keyLife How long the provider remembers our idempotency key. With {@code 0s}, a refund whose reply was lost is never sent again.
- * @param visibilityDelay how long until a refund appears in look-ups
- * @param notFoundTimes how many look-ups must find nothing before we believe that the provider does not have the refund
- * @param notFoundSpan The least time that must pass between the first and the last of the look-ups that find nothing.
- * @param maxRequestsPerLookup how many requests one look-up may make
- * @param polling The delays between look-ups of a pending refund, such as {@code 1s,5s,1m}. The last one repeats.
- * @param pollingWithWebhooks The delays that replace {@code polling} while {@code webhook-secrets} is set, when a look-up is needed only if
+ * @param keyLife How long the provider remembers our idempotency key. With {@code 0s}, a refund whose response was lost is never sent again.
+ * @param visibilityDelay how long until a refund appears in lookups
+ * @param notFoundTimes how many lookups must find nothing before we believe that the provider does not have the refund
+ * @param notFoundSpan The least time that must pass between the first and the last of the lookups that find nothing.
+ * @param maxRequestsPerLookup how many requests one lookup may make
+ * @param polling The delays between lookups of a pending refund, such as {@code 1s,5s,1m}. The last one repeats.
+ * @param pollingWithWebhooks The delays that replace {@code polling} while {@code webhook-secrets} is set, when a lookup is needed only if
  *     a webhook is lost. If you set only {@code polling}, that applies with webhooks too.
  * @param pendingFor how long a refund may be pending before it goes to review
  * @param unknownFor how long an outcome may be unknown before the refund goes to review
  * @param maxInFlight how long after we have sent a request the provider may still execute it
- * @param webhookIsProof whether an authentic webhook alone decides a refund's result, without a look-up to confirm it
+ * @param webhookIsProof whether an authentic webhook alone decides a refund's result, without a lookup to confirm it
  */
 record ContractSettings(
         @Nullable Duration keyLife,

@@ -27,9 +27,9 @@ import org.springframework.boot.context.properties.bind.Name;
  * @param account The merchant account, mode and region that the payments were taken with. Every built-in type but the ledger requires it,
  *     in the form that its page in docs/providers gives.
  * @param webhookSecrets The secret that signs its webhooks, or two during a rotation: {@code whsec_…} at Stripe and the
- *     ledger, and the webhook's id at PayPal. Adyen requires it. Without one, {@code POST /webhooks/<name>} is refused.
+ *     ledger, and the webhook's id at PayPal. Adyen requires it. Without one, {@code POST /webhooks/<name>} is rejected.
  * @param connectTimeout How long connecting may take. The default is its contract's.
- * @param readTimeout How long a call may take, from the first byte of the request to the last byte of the reply. The
+ * @param readTimeout How long a call may take, from the first byte of the request to the last byte of the response. The
  *     default is its contract's.
  * @param requestsPerSecond The rate limit for all requests to the provider, across all instances. The default is its
  *     contract's.

@@ -28,14 +28,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * decide refunds that need a person. Immutable.
  *
  * @param lease How long a worker that has claimed a refund has it to itself before another worker may take it over. It is longer for a
- *     provider whose time-outs need that: the time for its longest look-up, or for reading the payment and sending the refund, plus 5s.
+ *     provider whose timeouts need that: the time for its longest lookup, or for reading the payment and sending the refund, plus 5s.
  * @param sweepEvery The pause after each pass of housekeeping. A pass releases refunds that waited because of a low
  *     balance at the provider, matches providers' reports that came before their refund was known, and erases personal text whose retention
  *     has ended.
  * @param admissionTimeout How long a refund that the dispatcher has released from its queue waits for a worker to claim it. Then it is
  *     released again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task timeout of 10s. Terminated
  *     runs are looked for at this interval too.
- * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes
+ * @param retention How long text that may be personal is kept: reasons, metadata, providers' responses, operators' notes
  *     and the lines of uploaded files (see docs/how-to/retention.md). Give all instances the same value.
  * @param duplicateThresholdPercent A refund needs review while the external money that its requester has not seen is at least this
  *     percentage of the refund (see docs/explanation/duplicates.md). With 0, any unseen money is enough. Give all instances the same value.
@@ -43,7 +43,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param callers the callers that may request refunds, over HTTP or through Temporal, by name
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
  * @param maxWait The longest that a refund request with {@code Prefer: wait} waits for its provider's first answer, in whole seconds.
- *     Keep it well below the time-out of your proxy. With 0s no request waits.
+ *     Keep it well below the timeout of your proxy. With 0s no request waits.
  * @param workflowAuthentication Required. With {@code namespace}, whoever may start workflows in the Temporal namespace may request refunds
  *     as any caller. With {@code signature}, each request must be signed with its caller's secret. With either, any user of the namespace
  *     can cancel a refund (see docs/explanation/security.md).
@@ -199,7 +199,7 @@ public record RefundsProperties(
      *     during a rotation. Each has at least 32 bytes: {@code openssl rand -hex 32}.
      * @param requestsPerSecond How many requests the caller may send to each instance. Bursts may be twice as large.
      * @param limits How many minor units the caller may refund in a day (UTC). Without an entry for any currency, there is no limit. Once
-     *     one is set, currencies without one are refused.
+     *     one is set, currencies without one are rejected.
      * @param bearerKeyHashes The SHA-256 of each bearer key that the caller may send in place of a signature, in
      *     lower-case hex.
      * @param events where webhooks about the caller's refunds are sent

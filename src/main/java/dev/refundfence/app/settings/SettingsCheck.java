@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Binds and validates the settings before start-up. No error quotes a value, which may be a misplaced secret. */
+/** Binds and validates the settings before startup. No error quotes a value, which may be a misplaced secret. */
 public final class SettingsCheck {
 
     private static final String PREFIX = "refunds";
@@ -50,7 +50,7 @@ public final class SettingsCheck {
     public static List<String> validate(Binder settings) {
         StrictBinder binder = new StrictBinder(settings);
         RefundsProperties properties = binder.bind(PREFIX, RefundsProperties.class);
-        binder.refuseUnknown(knownSettings(properties));
+        binder.rejectUnknown(knownSettings(properties));
         List<String> errors = new ArrayList<>();
         for (String key : List.of("server.port", "management.server.port")) {
             Integer port = binder.bindOrNull(key, Bindable.of(Integer.class));
@@ -91,14 +91,14 @@ public final class SettingsCheck {
      * The database's settings, for a command that needs no others. Those may be missing or incomplete, as in a migration job that does not
      * get the application's secrets. Such a job may also get a variable of the user's own without the file whose placeholder names it.
      *
-     * @throws StartRefusedException if one of the database's settings has an unknown name, or a value of the wrong form
+     * @throws StartupException if one of the database's settings has an unknown name, or a value of the wrong form
      */
     public static RefundsProperties.Db bindDatabase(Binder settings) {
         StrictBinder binder = new StrictBinder(settings);
         RefundsProperties.Db db = binder.bind(PREFIX + ".db", RefundsProperties.Db.class);
-        binder.refuseUnknown(knownSettings(settings), PREFIX + ".db");
+        binder.rejectUnknown(knownSettings(settings), PREFIX + ".db");
         if (!binder.errors().isEmpty()) {
-            throw StartRefusedException.wrongConfiguration(binder.errors());
+            throw StartupException.wrongConfiguration(binder.errors());
         }
         return db;
     }
@@ -110,7 +110,7 @@ public final class SettingsCheck {
                 binder.bindOrNull("refunds.providers", Bindable.mapOf(String.class, ProviderProperties.class));
         ProviderProperties bound =
                 all == null || !all.containsKey(name) ? null : all.get(name).withDefaultType(name);
-        binder.refuseUnknown(knownSettings(settings));
+        binder.rejectUnknown(knownSettings(settings));
         List<String> errors = new ArrayList<>(binder.errors());
         if (bound == null) {
             errors.add("no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
@@ -131,7 +131,7 @@ public final class SettingsCheck {
 
     private static KnownSettings knownSettings(RefundsProperties properties) {
         Map<String, Set<String>> adapterKeys = new HashMap<>();
-        // An enabled provider of such a type is refused for its type.
+        // An enabled provider of such a type is rejected for its type.
         Set<String> ofUnknownType = new HashSet<>();
         properties.providers().forEach((name, provider) -> {
             String group = "refunds.providers." + name;

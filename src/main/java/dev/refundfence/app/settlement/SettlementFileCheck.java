@@ -42,7 +42,7 @@ final class SettlementFileCheck {
     private long refundCount;
     private final @Nullable String warning;
 
-    /** Throws {@link IllegalArgumentException}, with a message for the operator, if the file must be refused. */
+    /** Throws {@link IllegalArgumentException}, with a message for the operator, if the file must be rejected. */
     SettlementFileCheck(CsvFile csv, SettlementAccount account) {
         this.account = account;
         format = account.formatOf(csv);
@@ -137,7 +137,7 @@ final class SettlementFileCheck {
         }
     }
 
-    /** 60 bits of SHA-256. With a million lines, about one file in two million is wrongly refused for a hash collision. */
+    /** 60 bits of SHA-256. With a million lines, about one file in two million is wrongly rejected for a hash collision. */
     private static long hash(String text) {
         return Long.parseLong(Sha256.hex(text), 0, 15, 16);
     }

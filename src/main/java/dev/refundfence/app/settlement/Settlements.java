@@ -37,7 +37,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Imports providers' settlement files, and builds each file's statement: how the file differs from our records. A refusal is a
+ * Imports providers' settlement files, and builds each file's statement: how the file differs from our records. A rejection is a
  * {@link ProblemException}, and stores nothing. The controllers check the operator's role. Thread-safe.
  */
 @Component
@@ -124,7 +124,7 @@ public final class Settlements {
             }
             String warning = known == null ? findWarning(check, account) : null;
             if (warning != null && !options.force()) {
-                throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + warning);
+                throw new ProblemException(OperatorProblem.FILE_SUSPICIOUS, "nothing was stored, because " + warning);
             }
             SettlementFile file = files.beginUpload(
                     check.toFileDescription(sha256, Truncate.text(options.name(), MAX_NAME_LENGTH), warning), operator);
@@ -133,7 +133,7 @@ public final class Settlements {
                     file.id(),
                     provider,
                     file.content().refundLines());
-            // Outside the request's thread, queries use the workers' connection pool, whose time-outs are longer.
+            // Outside the request's thread, queries use the workers' connection pool, whose timeouts are longer.
             Runnable releaseSlotWhenDone = releaseSlot;
             storing = Thread.ofPlatform()
                     .daemon()
@@ -197,7 +197,7 @@ public final class Settlements {
 
     /**
      * Closes a difference between the file and our records with the operator's explanation. {@code digest} identifies the difference as the
-     * statement showed it; one that has changed since is refused. Idempotent.
+     * statement showed it; one that has changed since is rejected. Idempotent.
      */
     public void recordExplanation(long id, String providerRefundId, String digest, String reason, String operator) {
         requireValidExplanation(reason);
@@ -272,7 +272,7 @@ public final class Settlements {
             return check;
         } catch (IllegalArgumentException wrong) {
             throw new ProblemException(
-                    OperatorProblem.FILE_REFUSED, "nothing was stored, because " + wrong.getMessage());
+                    OperatorProblem.FILE_INVALID, "nothing was stored, because " + wrong.getMessage());
         }
     }
 
@@ -333,7 +333,7 @@ public final class Settlements {
         SettlementFile file = fileOrThrow(id);
         if (!file.state().equals(SettlementFile.DONE)) {
             throw new ProblemException(
-                    OperatorProblem.FILE_NOT_DONE, "the file has no statement yet: its state is " + file.state());
+                    OperatorProblem.FILE_NOT_PROCESSED, "the file has no statement yet: its state is " + file.state());
         }
         return file;
     }

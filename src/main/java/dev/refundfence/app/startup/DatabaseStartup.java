@@ -4,7 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Db;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -39,7 +39,7 @@ public final class DatabaseStartup {
         try {
             return DatabaseWait.retry(() -> openPoolAndCheckOrMigrate(login));
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
+            throw DatabaseAdvice.APPLICATION.toStartRejection(login.url(), e);
         }
     }
 
@@ -48,7 +48,7 @@ public final class DatabaseStartup {
         try {
             Schema.rejectUnsupported(pool);
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
-            if (!checks.isUserDeniedDeletingReplies()) {
+            if (!checks.isUserDeniedDeletingResponses()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
                         + " create a second user and run the command migrate");
                 Schema.migrate(login, null, List.of());
@@ -69,14 +69,14 @@ public final class DatabaseStartup {
         try {
             return DatabaseWait.retry(() -> new RequestPools(transactions, login, db.requestTimeout()));
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
+            throw DatabaseAdvice.APPLICATION.toStartRejection(login.url(), e);
         }
     }
 
     /**
      * Migrates the schema and grants the application user its rights. Only a separate command calls this, never the running server.
      *
-     * @throws StartRefusedException if the database is unreachable for two minutes or a migration fails
+     * @throws StartupException if the database is unreachable for two minutes or a migration fails
      */
     public static void migrate(
             String url, String migrationUser, String migrationPassword, String user, String password) {
@@ -95,14 +95,14 @@ public final class DatabaseStartup {
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
             Schema.migrate(owner, application.user(), hosts.isEmpty() ? hostsToGrantTo(application) : hosts);
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
+            throw DatabaseAdvice.MIGRATION.toStartRejection(url, e);
         }
     }
 
     /**
      * Runs {@code reading} on a {@link ConsistencyCheck} of the database, without starting the application.
      *
-     * @throws StartRefusedException if the database cannot be read
+     * @throws StartupException if the database cannot be read
      */
     public static <T> T runConsistencyCheck(DatabaseLogin login, Function<ConsistencyCheck, T> reading) {
         requireUrl(login.url());
@@ -110,7 +110,7 @@ public final class DatabaseStartup {
             Schema.rejectUnsupported(pool);
             return reading.apply(new ConsistencyCheck(new Transactions(pool)));
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
+            throw DatabaseAdvice.APPLICATION.toStartRejection(login.url(), e);
         }
     }
 
@@ -126,7 +126,7 @@ public final class DatabaseStartup {
 
     private static void requireUrl(String url) {
         if (!Db.isValidUrl(url)) {
-            throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
+            throw StartupException.wrongConfiguration(List.of(Db.URL_RULE));
         }
     }
 
@@ -161,7 +161,7 @@ public final class DatabaseStartup {
             this.missingRightsAdvice = missingRightsAdvice;
         }
 
-        StartRefusedException toStartRefusal(String url, RuntimeException failure) {
+        StartupException toStartRejection(String url, RuntimeException failure) {
             List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                     .toList()
                     .reversed();
@@ -172,7 +172,7 @@ public final class DatabaseStartup {
                     .orElse("");
             String where = RefundsProperties.Db.redactedUrl(url);
             String cause = String.valueOf(causes.getFirst().getMessage()).replace(url, where);
-            return StartRefusedException.serviceUnusable(
+            return StartupException.serviceUnusable(
                     "The database at " + where + " cannot be used: " + cause + "\n" + fix, failure);
         }
 

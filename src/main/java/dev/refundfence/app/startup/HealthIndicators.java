@@ -56,7 +56,7 @@ final class HealthIndicators {
                 }
                 return Health.up().build();
             } catch (SQLException e) {
-                // A time-out without a cause means that the pool is exhausted. Reporting "down" would shift this
+                // A timeout without a cause means that the pool is exhausted. Reporting "down" would shift this
                 // instance's traffic to the others, and overload them too.
                 boolean isBusy = e instanceof SQLTransientConnectionException && e.getCause() == null;
                 return (isBusy

@@ -17,7 +17,7 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.UnansweredSends;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
@@ -47,9 +47,9 @@ public class ProcessingConfiguration {
             ProviderType type = provider.installedType();
             ProviderGateway gateway = type.open(provider.settings()
                     .withOnRequest(() -> balances.charge(name))
-                    .withOnReply(reply -> {
-                        if (type.isRateLimited(reply)) {
-                            balances.countRefusal(name);
+                    .withOnResponse(response -> {
+                        if (type.isRateLimited(response)) {
+                            balances.countRejection(name);
                         }
                     }));
             gateways.put(name, observer.observe(name, gateway));
@@ -105,6 +105,6 @@ public class ProcessingConfiguration {
     @Bean
     OutflowCalls outflowCalls(
             Transactions transactions, EvidenceInbox inbox, Providers providers, RefundsProperties properties) {
-        return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers);
+        return new OutflowCalls(new OutflowLookups(transactions, properties.lease()), inbox, providers);
     }
 }

@@ -28,7 +28,7 @@ class ProviderCredentialsHealth implements HealthIndicator {
             for (String provider : providers.names()) {
                 String reason = controls.get(provider).pauseReason();
                 if (reason != null
-                        && (reason.startsWith("credentials_refused") || reason.startsWith("permission_missing"))) {
+                        && (reason.startsWith("credentials_rejected") || reason.startsWith("permission_missing"))) {
                     rejected.put(provider, reason + ": fix the credentials, then run the command resume " + provider);
                 }
             }

@@ -24,7 +24,7 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
@@ -50,7 +50,7 @@ import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.report.Standstills;
+import dev.refundfence.engine.report.Stalls;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
@@ -268,16 +268,15 @@ public class StoreConfiguration {
     }
 
     @Bean
-    Standstills standstills(
-            Transactions transactions, Providers providers, DataLossDetector detector, NamespaceGuard guard) {
-        return new Standstills(transactions, accountByProvider(providers), () -> findOutage(detector, guard));
+    Stalls stalls(Transactions transactions, Providers providers, DataLossDetector detector, NamespaceGuard guard) {
+        return new Stalls(transactions, accountByProvider(providers), () -> findOutage(detector, guard));
     }
 
-    private static @Nullable StandstillCause findOutage(DataLossDetector detector, NamespaceGuard guard) {
+    private static @Nullable StallCause findOutage(DataLossDetector detector, NamespaceGuard guard) {
         if (!detector.hasLastCheckSucceeded()) {
-            return StandstillCause.DATABASE_UNREACHABLE;
+            return StallCause.DATABASE_UNREACHABLE;
         }
-        return guard.isTemporalReachable() ? null : StandstillCause.TEMPORAL_UNREACHABLE;
+        return guard.isTemporalReachable() ? null : StallCause.TEMPORAL_UNREACHABLE;
     }
 
     private static Function<String, @Nullable ProviderContract> contractByProvider(Providers providers) {

@@ -1,7 +1,7 @@
 package dev.refundfence.app.temporal;
 
 import com.google.protobuf.ByteString;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.Memo;
@@ -76,17 +76,17 @@ public class NamespaceGuard {
                 LOG.warn("Temporal is unavailable, and refunds wait until it is back: {}", e.getMessage());
             }
             isTemporalReachable = false;
-        } catch (StartRefusedException taken) {
+        } catch (StartupException taken) {
             LOG.error("namespace_taken: this instance stops. {}", taken.getMessage());
             // A graceful shutdown would keep taking workflow tasks of the other database. A crash loses nothing.
-            Runtime.getRuntime().halt(StartRefusedException.EXIT_SERVICE_UNUSABLE);
+            Runtime.getRuntime().halt(StartupException.EXIT_SERVICE_UNUSABLE);
         }
     }
 
     /**
      * Records our database as the namespace's owner, unless it has one.
      *
-     * @throws StartRefusedException if another database is the owner
+     * @throws StartupException if another database is the owner
      * @throws StatusRuntimeException if a request to Temporal fails
      */
     void bindNamespace() {
@@ -166,8 +166,8 @@ public class NamespaceGuard {
         return database.getData().isEmpty() ? "unknown" : database.getData().toStringUtf8();
     }
 
-    private StartRefusedException namespaceTaken(Payload owner) {
-        return StartRefusedException.serviceUnusable(
+    private StartupException namespaceTaken(Payload owner) {
+        return StartupException.serviceUnusable(
                 """
                 Temporal's namespace '%1$s' belongs to another database.
                     its database: %2$s

@@ -1,7 +1,7 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.recovery.RecoveryMonitor;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.types.RecoveryCause;
@@ -23,7 +23,7 @@ record StartupChecks(
     /**
      * Waits for as long as Temporal is unavailable. Missing data does not prevent the startup, but turns recovery mode on.
      *
-     * @throws StartRefusedException if another database owns the namespace, Temporal rejects a request, or the database takes no writes
+     * @throws StartupException if another database owns the namespace, Temporal rejects a request, or the database takes no writes
      */
     void run() throws InterruptedException {
         // The namespace comes first: another database's refunds are missing from ours, which does not mean that data
@@ -32,7 +32,7 @@ record StartupChecks(
         try {
             retryWhileTemporalIsUnavailable(() -> DatabaseWait.retry(this::checkForDataLoss));
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            throw StartRefusedException.serviceUnusable(
+            throw StartupException.serviceUnusable(
                     "The database cannot be checked for lost data: " + e.getMessage()
                             + "\nCheck that REFUNDS_DB_URL leads to a primary that accepts writes.",
                     e);
@@ -58,7 +58,7 @@ record StartupChecks(
             } catch (StatusRuntimeException e) {
                 switch (e.getStatus().getCode()) {
                     case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT ->
-                        throw StartRefusedException.serviceUnusable(
+                        throw StartupException.serviceUnusable(
                                 "Temporal rejected a startup check: " + e.getMessage()
                                         + "\nAllow this client to start, describe and list workflows in"
                                         + " TEMPORAL_NAMESPACE, and to read their history.",

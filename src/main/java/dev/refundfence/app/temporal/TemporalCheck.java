@@ -1,6 +1,6 @@
 package dev.refundfence.app.temporal;
 
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -63,18 +63,18 @@ public class TemporalCheck {
         this.namespace = namespace;
     }
 
-    void prepareNamespaceOrRefuseStart() {
+    void prepareNamespaceOrRejectStart() {
         try {
             awaitNamespace(MAX_WAIT_AT_START);
         } catch (StatusRuntimeException e) {
-            throw StartRefusedException.serviceUnusable(explain(e), e);
+            throw StartupException.serviceUnusable(explain(e), e);
         }
         try {
             addMissingSearchAttributes();
-        } catch (StatusRuntimeException refused) {
+        } catch (StatusRuntimeException rejected) {
             // ALREADY_EXISTS: another instance added them just now.
-            if (refused.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
-                requireSearchAttributesByQuery(refused);
+            if (rejected.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
+                requireSearchAttributesByQuery(rejected);
             }
         }
     }
@@ -193,10 +193,10 @@ public class TemporalCheck {
     }
 
     /**
-     * Refuses the start if a search query shows that one of our search attributes is missing. This is the fallback for Temporal Cloud and
+     * Rejects the start if a search query shows that one of our search attributes is missing. This is the fallback for Temporal Cloud and
      * the default authorizer, which do not let workers list or add attributes.
      */
-    private void requireSearchAttributesByQuery(StatusRuntimeException refused) {
+    private void requireSearchAttributesByQuery(StatusRuntimeException rejected) {
         String commands;
         try {
             commands = RefundSearchAttributes.ALL.stream()
@@ -217,11 +217,11 @@ public class TemporalCheck {
             return;
         }
         if (!commands.isEmpty()) {
-            throw StartRefusedException.serviceUnusable(
-                    namespaceAndAddress() + " lacks search attributes, and we cannot add them: " + describe(refused)
+            throw StartupException.serviceUnusable(
+                    namespaceAndAddress() + " lacks search attributes, and we cannot add them: " + describe(rejected)
                             + "\nCheck TEMPORAL_NAMESPACE. If it is right, let an administrator add them (on Temporal Cloud in the namespace's settings):"
                             + commands,
-                    refused);
+                    rejected);
         }
     }
 
@@ -249,7 +249,7 @@ public class TemporalCheck {
                 type.name().replace("INDEXED_VALUE_TYPE_", "").toLowerCase(Locale.ROOT));
     }
 
-    /** Returns the missing attributes. Throws {@link StartRefusedException} if one exists with another type. */
+    /** Returns the missing attributes. Throws {@link StartupException} if one exists with another type. */
     Map<String, IndexedValueType> missingSearchAttributes() {
         Map<String, IndexedValueType> missing = requiredAttributes();
         operatorService
@@ -262,7 +262,7 @@ public class TemporalCheck {
                 .forEach((name, found) -> {
                     IndexedValueType needed = missing.remove(name);
                     if (needed != null && needed != found) {
-                        throw StartRefusedException.serviceUnusable(
+                        throw StartupException.serviceUnusable(
                                 namespaceAndAddress() + " has the search attribute " + name + " as " + typeName(found)
                                         + ".\nRemove it and create it as " + typeName(needed)
                                         + ", or use another namespace.",

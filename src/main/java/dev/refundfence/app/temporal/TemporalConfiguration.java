@@ -2,7 +2,7 @@ package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.recovery.RecoveryMonitor;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.engine.calls.ProviderCall;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.DatabaseId;
@@ -64,7 +64,7 @@ class TemporalConfiguration {
             RecoveryMonitor monitor) {
         return () -> {
             // Check Temporal first, because this check has the better message for an unreachable server.
-            check.prepareNamespaceOrRefuseStart();
+            check.prepareNamespaceOrRejectStart();
             new StartupChecks(guard, new CompletedRefunds(client), detector, monitor).run();
         };
     }
@@ -79,7 +79,7 @@ class TemporalConfiguration {
         return () -> {
             Worker worker = factory.tryGetWorker(TaskQueues.REFUNDS);
             if (worker == null) {
-                throw StartRefusedException.wrongConfiguration(
+                throw StartupException.wrongConfiguration(
                         List.of("spring.temporal.workers[0].task-queue must be " + TaskQueues.REFUNDS));
             }
             worker.registerWorkflowImplementationTypes(RefundWorkflowImpl.class);
@@ -142,7 +142,7 @@ class TemporalConfiguration {
         return given > 0 ? given : defaultValue;
     }
 
-    /** How many calls to a provider are open at once at this rate if each lasts until its time-out, plus one second's burst. */
+    /** How many calls to a provider are open at once at this rate if each lasts until its timeout, plus one second's burst. */
     static int maxCallsInFlight(ProviderContract contract, double requestsPerSecond) {
         Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
         return (int) Math.ceil(requestsPerSecond * (longest.toMillis() / 1000.0 + 1));

@@ -2,7 +2,7 @@ package dev.refundfence.app.temporal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import io.grpc.Metadata;
 import io.temporal.authorization.AuthorizationGrpcMetadataProvider;
 import io.temporal.envconfig.ClientConfigProfile;
@@ -72,10 +72,10 @@ public final class TemporalCredentials
         this.variables = variables;
         try {
             this.loaded = load(settings);
-        } catch (StartRefusedException setTwice) {
+        } catch (StartupException setTwice) {
             throw setTwice;
         } catch (IOException | RuntimeException e) {
-            throw StartRefusedException.wrongConfiguration(List.of(
+            throw StartupException.wrongConfiguration(List.of(
                     "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE, TEMPORAL_PROFILE and spring.temporal.connection.* must name what exists"
                             + " and can be read: " + NestedExceptionUtils.getMostSpecificCause(e)
                             + ". If the key of TEMPORAL_TLS_CLIENT_KEY_PATH does not begin with BEGIN PRIVATE KEY, convert it:"
@@ -136,7 +136,7 @@ public final class TemporalCredentials
             WorkflowServiceStubsOptions spring, WorkflowServiceStubsOptions environment) {
         if ((hasApiKey(spring) && hasApiKey(environment))
                 || (spring.getSslContext() != null && environment.getSslContext() != null)) {
-            throw StartRefusedException.wrongConfiguration(
+            throw StartupException.wrongConfiguration(
                     List.of(
                             "Temporal's API key or TLS is set twice: use spring.temporal.connection.* or TEMPORAL_API_KEY and TEMPORAL_TLS_*"));
         }

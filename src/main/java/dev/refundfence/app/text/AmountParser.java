@@ -22,7 +22,7 @@ public final class AmountParser {
         String plain = text;
         if (currency.equals("TWD")) {
             Matcher typed = TWD_AMOUNT.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
-            // Refuse superscripts and the like, which normalising turns into digits: 5² would become 52.
+            // Reject superscripts and the like, which normalising turns into digits: 5² would become 52.
             plain = typed.matches()
                             && text.chars().noneMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)
                     ? typed.group(1).replace(",", "")

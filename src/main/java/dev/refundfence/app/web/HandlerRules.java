@@ -53,7 +53,7 @@ public final class HandlerRules {
     }
 
     /**
-     * Whether the sender is an operator whom the handler's rule admits. Without a handler, only a GET passes. HEAD is refused, because it
+     * Whether the sender is an operator whom the handler's rule admits. Without a handler, only a GET passes. HEAD is rejected, because it
      * would run a whole download for nothing.
      */
     public boolean allowsOperator(@Nullable Authentication sender, HttpServletRequest request) {

@@ -10,7 +10,7 @@ import org.springframework.security.web.firewall.RequestRejectedException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Keeps the refusals that Spring Security throws inside Spring MVC from being answered as unexpected exceptions. */
+/** Keeps the rejections that Spring Security throws inside Spring MVC from being answered as unexpected exceptions. */
 @RestControllerAdvice
 @Order(0)
 class SecurityProblems {

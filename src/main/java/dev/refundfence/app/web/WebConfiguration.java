@@ -46,9 +46,9 @@ public class WebConfiguration {
         return http.csrf(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-                .exceptionHandling(
-                        refusals -> refusals.authenticationEntryPoint((request, response, refused) -> deny(response))
-                                .accessDeniedHandler((request, response, refused) -> deny(response)));
+                .exceptionHandling(rejections -> rejections
+                        .authenticationEntryPoint((request, response, rejected) -> deny(response))
+                        .accessDeniedHandler((request, response, rejected) -> deny(response)));
     }
 
     private static void deny(HttpServletResponse response) throws IOException {

@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Receives providers' webhooks. It verifies the signature on the raw bytes without using the database, stores what the webhook reports, and
- * then responds. A duplicate is acknowledged too, because providers repeat a webhook until one succeeds. Every refusal is logged with its
+ * then responds. A duplicate is acknowledged too, because providers repeat a webhook until one succeeds. Every rejection is logged with its
  * cause.
  */
 @RestController
@@ -103,7 +103,7 @@ class WebhookController {
         Endpoint endpoint = endpoints.get(provider);
         if (endpoint == null) {
             if (providerNames.contains(provider)) {
-                logRefusal(provider, "webhook-secrets is not set");
+                logRejection(provider, "webhook-secrets is not set");
             }
             throw new ProblemException(RequestProblem.NOT_FOUND, "no provider of this name sends webhooks here");
         }
@@ -116,12 +116,12 @@ class WebhookController {
             if (needsDatabase(addressed.message())) {
                 bulkhead.acquireForRequest(Bulkhead.Principal.provider(provider), request);
             }
-        } catch (ProblemException refused) {
-            LOG.warn("A webhook for {} was refused: {}", provider, refused.getMessage());
-            throw refused;
+        } catch (ProblemException rejected) {
+            LOG.warn("A webhook for {} was rejected: {}", provider, rejected.getMessage());
+            throw rejected;
         }
         if (addressed.message() instanceof WebhookMessage.Rejected rejected) {
-            logRefusal(provider, rejected.why());
+            logRejection(provider, rejected.why());
             throw toProblem(provider, rejected);
         }
         inbox.store(
@@ -147,9 +147,9 @@ class WebhookController {
                 : !(message instanceof WebhookMessage.Rejected || message instanceof WebhookMessage.Ignored);
     }
 
-    private static void logRefusal(String provider, String why) {
+    private static void logRejection(String provider, String why) {
         LOG.warn(
-                "A webhook for {} was refused: {} (our settings are under refunds.providers.{})",
+                "A webhook for {} was rejected: {} (our settings are under refunds.providers.{})",
                 provider,
                 why,
                 provider);

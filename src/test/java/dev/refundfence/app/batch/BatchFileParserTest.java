@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A file is read as a spreadsheet saves it. A wrong value refuses its line, and damage refuses the file. */
+/** A file is read as a spreadsheet saves it. A wrong value rejects its line, and damage rejects the file. */
 class BatchFileParserTest {
     private static final String HEADER = "operation_key,payment_id,amount,currency\n";
     private static final Caller SHOP = new Caller("shop");
@@ -35,7 +35,7 @@ class BatchFileParserTest {
                 "currency\tamount\tpayment_id\toperation_key\nEUR\t 12.5 \tp\tk\n\n",
                 "operation_key,payment_id,amount,currency\nk,p,12.50,EUR",
                 "operation_key,payment_id,amount,currency,reason\nk,p,12.50,EUR,\"late, again\"",
-                "operation_key,payment_id,amount,currency,outcome,code,detail\nk,p,12.50,EUR,refused,x,y\n"
+                "operation_key,payment_id,amount,currency,outcome,code,detail\nk,p,12.50,EUR,rejected,x,y\n"
             })
     void every_way_of_saving_gives_the_same_refund(String text) throws IOException {
         assertThat(requests(text)).singleElement().satisfies(request -> {
@@ -45,14 +45,14 @@ class BatchFileParserTest {
     }
 
     @Test
-    void utf_16_is_read_and_another_encoding_is_refused() throws IOException {
+    void utf_16_is_read_and_another_encoding_is_rejected() throws IOException {
         String text = "operation_key,payment_id,amount,currency,reason\nk,p,1,TWD,ok\nl,p,\"1,500\",TWD,取消\n";
 
         var line =
                 (BatchLine.Parsed) read(text.getBytes(StandardCharsets.UTF_16)).getLast();
 
         assertThat(line.request().reason() + line.request().amountMinor()).isEqualTo("取消150000");
-        assertThat(refusal(text.getBytes(Charset.forName("Big5")))).startsWith("file_unreadable line 3");
+        assertThat(rejection(text.getBytes(Charset.forName("Big5")))).startsWith("file_unreadable line 3");
     }
 
     @Test
@@ -87,8 +87,8 @@ class BatchFileParserTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            k;p;;8.81E+15;5;EUR      | id_damaged
-            8,81E+15;p;;;5;EUR       | id_damaged
+            k;p;;8.81E+15;5;EUR      | id_corrupted
+            8,81E+15;p;;;5;EUR       | id_corrupted
             no key;p;;;5;EUR         | key_invalid
             k;;;;5;EUR               | payment_invalid
             k;p;;pi_1;5;EUR          | payment_invalid
@@ -99,7 +99,7 @@ class BatchFileParserTest {
             k;p;;;-5;EUR             | amount_unreadable
             k;p;;;15,50;TWD          | amount_unreadable
             """)
-    void wrong_value_refuses_only_its_line(String line, String code) throws IOException {
+    void wrong_value_rejects_only_its_line(String line, String code) throws IOException {
         List<BatchLine> lines = read(utf8(
                 "operation_key;payment_id;provider;provider_payment_id;amount;currency\n" + line + "\nl;p;;;5;EUR\n"));
 
@@ -121,52 +121,52 @@ class BatchFileParserTest {
     }
 
     @Test
-    void damage_refuses_the_file_and_names_the_line() {
+    void damage_rejects_the_file_and_names_the_line() {
         String good = HEADER + "k,p,5,EUR\n\n";
 
-        assertThat(refusal(good + "l,p,5")).startsWith("line_damaged line 4");
-        assertThat(refusal(good + "l,p,5,50,EUR\n")).startsWith("line_damaged line 4");
-        assertThat(refusal(good + "l,\"p,5,EUR\nm,p,5,EUR\n")).startsWith("line_damaged line 4");
-        assertThat(refusal(good + "l," + "p".repeat(8_000) + ",5,EUR\n")).startsWith("line_damaged line 4");
-        assertThat(refusal(good + "l,p,5,EU")).startsWith("file_cut_off line 4");
-        assertThat(refusal("operation_key,payment_id,currency,amount\nk,p,EUR,10"))
-                .startsWith("file_cut_off line 2");
-        assertThat(refusal(HEADER)).startsWith("no_lines line 2");
+        assertThat(rejection(good + "l,p,5")).startsWith("line_malformed line 4");
+        assertThat(rejection(good + "l,p,5,50,EUR\n")).startsWith("line_malformed line 4");
+        assertThat(rejection(good + "l,\"p,5,EUR\nm,p,5,EUR\n")).startsWith("line_malformed line 4");
+        assertThat(rejection(good + "l," + "p".repeat(8_000) + ",5,EUR\n")).startsWith("line_malformed line 4");
+        assertThat(rejection(good + "l,p,5,EU")).startsWith("file_truncated line 4");
+        assertThat(rejection("operation_key,payment_id,currency,amount\nk,p,EUR,10"))
+                .startsWith("file_truncated line 2");
+        assertThat(rejection(HEADER)).startsWith("no_lines line 2");
     }
 
     @Test
     void wrong_header_says_what_to_change() {
-        assertThat(refusal("operation_key,payment_id,amount,amount_minor,currency\nk,p,5,5,EUR\n"))
+        assertThat(rejection("operation_key,payment_id,amount,amount_minor,currency\nk,p,5,5,EUR\n"))
                 .startsWith("header_invalid line 1: unknown columns: amount.");
-        assertThat(refusal("operation_key,payment,amount,currency\nk,p,5,EUR\n"))
+        assertThat(rejection("operation_key,payment,amount,currency\nk,p,5,EUR\n"))
                 .contains("missing columns: payment_id");
-        assertThat(refusal("payment_id,provider,provider_payment_id,captured_minor,currency\np,stripe,pi_1,5,EUR\n"))
+        assertThat(rejection("payment_id,provider,provider_payment_id,captured_minor,currency\np,stripe,pi_1,5,EUR\n"))
                 .startsWith("mapping_invalid")
                 .contains("no column operation_key", "provider_payment_id_column=id");
     }
 
     @Test
     @Tag("slow")
-    void line_after_the_millionth_refuses_the_file() throws IOException {
+    void line_after_the_millionth_rejects_the_file() throws IOException {
         byte[] bytes = utf8(HEADER + "k,p,all,\n".repeat(BatchUploads.MAX_LINES + 1));
         try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {
             BatchFileParser file = new BatchFileParser(csv, SHOP, null);
 
-            assertThat(catchThrowableOfType(RefusedFileException.class, () -> file.forEachRemaining(line -> {})))
+            assertThat(catchThrowableOfType(InvalidFileException.class, () -> file.forEachRemaining(line -> {})))
                     .hasMessageStartingWith("line 1000002:")
-                    .extracting(RefusedFileException::code)
+                    .extracting(InvalidFileException::code)
                     .isEqualTo(BatchProblem.TOO_MANY_LINES);
         }
     }
 
-    private static String refusal(String text) {
-        return refusal(utf8(text));
+    private static String rejection(String text) {
+        return rejection(utf8(text));
     }
 
-    private static String refusal(byte[] bytes) {
-        RefusedFileException refused = catchThrowableOfType(RefusedFileException.class, () -> read(bytes));
-        assertThat(refused).isNotNull();
-        return refused.code().word() + " " + refused.getMessage();
+    private static String rejection(byte[] bytes) {
+        InvalidFileException rejected = catchThrowableOfType(InvalidFileException.class, () -> read(bytes));
+        assertThat(rejected).isNotNull();
+        return rejected.code().word() + " " + rejected.getMessage();
     }
 
     private static List<BatchLine.Request> requests(String text) throws IOException {

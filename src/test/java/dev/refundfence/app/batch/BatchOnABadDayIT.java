@@ -57,7 +57,7 @@ class BatchOnABadDayIT {
         run(atOnce, purchases);
         wrong.awaitEnd();
 
-        // A line that was checked before the cancel had closed its payment's refund was refused, and comes again.
+        // A line that was checked before the cancel had closed its payment's refund was rejected, and comes again.
         run(upload(purchases, "all", "100", "all"), purchases);
 
         assertPaid(purchases, 10_000L);
@@ -98,11 +98,11 @@ class BatchOnABadDayIT {
     }
 
     @Test
-    void ten_refusals_by_webhook_pause_a_batch_at_adyen_and_the_other_keys_stay_unused() {
+    void ten_rejections_by_webhook_pause_a_batch_at_adyen_and_the_other_keys_stay_unused() {
         List<Purchase> purchases = captureUnregistered("adyen", 14);
         List<Purchase> firstTen = purchases.subList(0, 10);
         List<Purchase> others = purchases.subList(10, 14);
-        firstTen.forEach(purchase -> ((FakeAdyen) purchase.fake()).refuseNext(purchase.id(), "Transaction not found"));
+        firstTen.forEach(purchase -> ((FakeAdyen) purchase.fake()).rejectNext(purchase.id(), "Transaction not found"));
         ShopBatch batch = upload(purchases, "line", "100", "30");
         batch.start();
         firstTen.forEach(purchase -> purchase.await("its send", () -> wasReceived(purchase)));

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 final class BatchScene implements AutoCloseable {
     static final long TICKET_MINOR = 4_500;
 
-    // More than two tickets, so that no provider would refuse a second refund for its amount.
+    // More than two tickets, so that no provider would reject a second refund for its amount.
     private static final long CAPTURED_MINOR = 10_000;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 

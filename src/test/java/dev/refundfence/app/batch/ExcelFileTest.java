@@ -52,8 +52,8 @@ class ExcelFileTest {
     @CsvSource(delimiter = '|', textBlock = """
             851546123456789      | 19.989999999999998 | 851546123456789 19.99 EUR
             1                    | 4.5E1              | 1 45.00 EUR
-            8515461234567893     | 45                 | id_damaged
-            8.51546123456789E+15 | 45                 | id_damaged
+            8515461234567893     | 45                 | id_corrupted
+            8.51546123456789E+15 | 45                 | id_corrupted
             1                    | 45.000000001       | amount_unreadable
             1                    | 45.005             | amount_unreadable
             1                    | 1E+999999999       | amount_unreadable
@@ -73,14 +73,14 @@ class ExcelFileTest {
     }
 
     @Test
-    void a_formula_a_hidden_row_and_a_second_sheet_are_refused() throws IOException {
-        assertThat(refusal(new Workbook(HEADER, GOOD, row(3, "ch_2", "<c r=\"B3\"><f>B2*2</f><v>90</v></c>"))))
-                .startsWith("workbook_unclear line 3: cell B3 is a formula");
-        assertThat(refusal(new Workbook(HEADER, GOOD.replace("<row", "<row hidden=\"1\""))))
-                .startsWith("workbook_unclear line 2: the row is hidden");
-        assertThat(refusal(new Workbook(HEADER, GOOD).with(Workbook.SECOND_SHEET, Workbook.sheet(HEADER))))
-                .startsWith("workbook_unclear line 1: a second sheet");
-        assertThat(refusal(new Workbook(row(1, "Orders of May"), GOOD))).contains("line 2", "delete a title");
+    void a_formula_a_hidden_row_and_a_second_sheet_are_rejected() throws IOException {
+        assertThat(rejection(new Workbook(HEADER, GOOD, row(3, "ch_2", "<c r=\"B3\"><f>B2*2</f><v>90</v></c>"))))
+                .startsWith("workbook_unsupported line 3: cell B3 is a formula");
+        assertThat(rejection(new Workbook(HEADER, GOOD.replace("<row", "<row hidden=\"1\""))))
+                .startsWith("workbook_unsupported line 2: the row is hidden");
+        assertThat(rejection(new Workbook(HEADER, GOOD).with(Workbook.SECOND_SHEET, Workbook.sheet(HEADER))))
+                .startsWith("workbook_unsupported line 1: a second sheet");
+        assertThat(rejection(new Workbook(row(1, "Orders of May"), GOOD))).contains("line 2", "delete a title");
     }
 
     @Test
@@ -90,12 +90,12 @@ class ExcelFileTest {
         byte[] wrongChecksum = good.clone();
         wrongChecksum[new String(good, ISO_8859_1).lastIndexOf("PK\1\2") + 16] ^= 1;
 
-        assertThat(refusal(HexFormat.of().parseHex("d0cf11e0a1b11ae1")))
+        assertThat(rejection(HexFormat.of().parseHex("d0cf11e0a1b11ae1")))
                 .contains("old Excel file", "save the table as");
-        assertThat(refusal("<html><table>".getBytes(UTF_8))).contains("web page");
-        assertThat(refusal(Arrays.copyOf(good, good.length / 2))).startsWith("file_unreadable line 1");
-        assertThat(refusal(wrongChecksum)).contains("damaged");
-        assertThat(refusal(new Workbook().with(Workbook.SHEET, "<worksheet><sheetData>" + HEADER + GOOD + "<row")))
+        assertThat(rejection("<html><table>".getBytes(UTF_8))).contains("web page");
+        assertThat(rejection(Arrays.copyOf(good, good.length / 2))).startsWith("file_unreadable line 1");
+        assertThat(rejection(wrongChecksum)).contains("damaged");
+        assertThat(rejection(new Workbook().with(Workbook.SHEET, "<worksheet><sheetData>" + HEADER + GOOD + "<row")))
                 .startsWith("file_unreadable line 3");
     }
 
@@ -104,27 +104,27 @@ class ExcelFileTest {
         String sheet = "<!DOCTYPE worksheet [<!ENTITY secret SYSTEM \"file:///etc/passwd\">]>"
                 + Workbook.sheet(HEADER, row(2, "ch_1", number("45"), "&secret;"));
 
-        assertThat(refusal(new Workbook().with(Workbook.SHEET, sheet))).startsWith("file_unreadable line 1");
+        assertThat(rejection(new Workbook().with(Workbook.SHEET, sheet))).startsWith("file_unreadable line 1");
     }
 
     @Test
-    void a_small_file_that_would_fill_the_memory_is_refused() throws IOException {
+    void a_small_file_that_would_fill_the_memory_is_rejected() throws IOException {
         var manyParts = new Workbook(HEADER, GOOD);
         for (int i = 0; i < 1_000; i++) {
             manyParts.with("part" + i, "");
         }
 
-        assertThat(refusal(manyParts)).contains(TOO_LARGE);
-        assertThat(refusal(new Workbook(HEADER, GOOD, row(3, "a".repeat(1 << 20)))))
+        assertThat(rejection(manyParts)).contains(TOO_LARGE);
+        assertThat(rejection(new Workbook(HEADER, GOOD, row(3, "a".repeat(1 << 20)))))
                 .contains("line 3: " + TOO_LARGE);
-        assertThat(refusal(new Workbook(HEADER, row(2, "<c r=\"AAAA2\"/>")))).contains("line 2: " + TOO_LARGE);
-        assertThat(refusal(withTexts("<si/>".repeat(1_200_001)))).contains(TOO_LARGE);
-        assertThat(refusal(withTexts("<xf/>".repeat(2_000_000)))).contains(TOO_LARGE);
-        assertThat(refusal(withTexts("<row><si/></row>"))).startsWith("file_unreadable");
+        assertThat(rejection(new Workbook(HEADER, row(2, "<c r=\"AAAA2\"/>")))).contains("line 2: " + TOO_LARGE);
+        assertThat(rejection(withTexts("<si/>".repeat(1_200_001)))).contains(TOO_LARGE);
+        assertThat(rejection(withTexts("<xf/>".repeat(2_000_000)))).contains(TOO_LARGE);
+        assertThat(rejection(withTexts("<row><si/></row>"))).startsWith("file_unreadable");
     }
 
     @Test
-    void many_or_repeated_sheets_are_refused_before_any_is_read() throws IOException {
+    void many_or_repeated_sheets_are_rejected_before_any_is_read() throws IOException {
         String many = IntStream.range(0, 101)
                 .mapToObj("<sheet r:id=\"s%d\"/>"::formatted)
                 .collect(joining());
@@ -132,7 +132,7 @@ class ExcelFileTest {
         for (String sheets : List.of(many, "<sheet r:id=\"a\"/><sheet r:id=\"a\"/>")) {
             String xml = "<workbook xmlns:r=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships\">"
                     + "<sheets>" + sheets + "</sheets></workbook>";
-            assertThat(refusal(new Workbook(HEADER, GOOD).with("xl/workbook.xml", xml)))
+            assertThat(rejection(new Workbook(HEADER, GOOD).with("xl/workbook.xml", xml)))
                     .contains("too many sheets");
         }
     }
@@ -158,7 +158,7 @@ class ExcelFileTest {
     @Test
     @Tag("slow")
     void shared_texts_have_a_limit_in_bytes() throws IOException {
-        assertThat(refusal(withTexts(("<si><t>" + "a".repeat(100_000) + "</t></si>").repeat(520))))
+        assertThat(rejection(withTexts(("<si><t>" + "a".repeat(100_000) + "</t></si>").repeat(520))))
                 .contains(TOO_LARGE);
     }
 
@@ -166,14 +166,14 @@ class ExcelFileTest {
         return new Workbook(HEADER, GOOD).with(Workbook.TEXTS, "<sst>" + xml + "</sst>");
     }
 
-    private static String refusal(Workbook workbook) throws IOException {
-        return refusal(workbook.bytes());
+    private static String rejection(Workbook workbook) throws IOException {
+        return rejection(workbook.bytes());
     }
 
-    private static String refusal(byte[] file) {
-        RefusedFileException refused =
-                catchThrowableOfType(RefusedFileException.class, () -> Exports.parse(file, MAPPING));
-        assertThat(refused).isNotNull();
-        return refused.code().word() + " " + refused.getMessage();
+    private static String rejection(byte[] file) {
+        InvalidFileException rejected =
+                catchThrowableOfType(InvalidFileException.class, () -> Exports.parse(file, MAPPING));
+        assertThat(rejected).isNotNull();
+        return rejected.code().word() + " " + rejected.getMessage();
     }
 }

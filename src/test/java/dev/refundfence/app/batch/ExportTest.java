@@ -63,7 +63,7 @@ class ExportTest {
     }
 
     @Test
-    void a_further_ticket_without_a_status_is_refused_and_not_left_out() throws IOException {
+    void a_further_ticket_without_a_status_is_rejected_and_not_left_out() throws IOException {
         String order = "id,Ticket,Price,Total,Status\nch_1,1,20,40,paid\nch_1,2,20,,\n";
         String tickets = STRIPE + "&currency=EUR&amount=20&item_column=Ticket";
 
@@ -77,7 +77,7 @@ class ExportTest {
     }
 
     @Test
-    void a_column_that_is_not_read_is_not_stored_and_refuses_nothing() throws IOException {
+    void a_column_that_is_not_read_is_not_stored_and_rejects_nothing() throws IOException {
         byte[] file = ("id,Name,Note,Status\nch_1,Zo\u00eb," + "x".repeat(9_000) + ",Failed\n").getBytes(ISO_8859_1);
 
         assertThat(Exports.parse(file, ALL).getFirst().cells())
@@ -122,7 +122,7 @@ class ExportTest {
                 .doesNotHaveDuplicates()
                 .noneMatch(key -> key.contains("example"));
         assertThat(read("id,Ticket\nch_1,\nch_1,1.23457E+17\n", each + "&item_column=ticket"))
-                .containsExactly("key_invalid", "id_damaged");
+                .containsExactly("key_invalid", "id_corrupted");
     }
 
     @ParameterizedTest
@@ -156,11 +156,11 @@ class ExportTest {
     }
 
     @Test
-    void ids_that_a_spreadsheet_has_rounded_are_refused() throws IOException {
+    void ids_that_a_spreadsheet_has_rounded_are_rejected() throws IOException {
         String rounded =
                 "Psp Reference,Amount\n8515461234567890,5\n8515461234567910,5\n8515461234568120,5\n8515461234569990,5\n";
 
-        assertThat(read("Psp Reference,Amount\n8.51546E+15,5\n", ADYEN)).containsExactly("id_damaged");
+        assertThat(read("Psp Reference,Amount\n8.51546E+15,5\n", ADYEN)).containsExactly("id_corrupted");
         assertThatThrownBy(() -> read(rounded, ADYEN)).hasMessageStartingWith("line 2: a spreadsheet has rounded");
         assertThat(read(rounded + "8515461234567893,5\n", ADYEN)).hasSize(5).allMatch(line -> line.endsWith(" all"));
     }
@@ -176,7 +176,7 @@ class ExportTest {
     }
 
     @Test
-    void an_end_that_may_be_cut_off_is_refused_if_it_decides_what_is_paid() throws IOException {
+    void an_end_that_may_be_cut_off_is_rejected_if_it_decides_what_is_paid() throws IOException {
         assertThatThrownBy(() -> read("id,Status\nch_1,Paid\nch_2,Fai", ALL))
                 .hasMessageStartingWith("line 3: the file ends");
         assertThat(read("id,Name\nch_1,An", ALL)).containsExactly("ch_1 all");

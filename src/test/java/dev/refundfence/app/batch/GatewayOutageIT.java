@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The gateways of Stripe and Mollie answer 502 for two minutes, while each has a batch under way. In the first half only sends fail, so
  * that the read before a send gives no warning, and every third of them has paid. In the second half every request fails.
  *
- * <p>The outage and the circuit breaker run in real time. A look-up's "not found" counts at once instead of after minutes, and the waits
+ * <p>The outage and the circuit breaker run in real time. A lookup's "not found" counts at once instead of after minutes, and the waits
  * that remain after the outage are skipped: Mollie's next probe would come half an hour after its third, and its reviews an hour after
  * their sends.
  */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A ticket platform refunds a festival: four direct charges of each seller. The first seller has disconnected and the second has no money,
- * so eight of the batch's ten trial lines are stuck. Every tenth reply is lost, and the application is killed while a send is in flight.
+ * so eight of the batch's ten trial lines are stuck. Every tenth response is lost, and the application is killed while a send is in flight.
  */
 @Tag("service")
 @Tag("long")
@@ -49,7 +49,7 @@ class ManySellersIT {
             stripe.disconnect(seller(0));
             stripe.emptySellerBalance(seller(REFUNDS_EACH));
             IntStream.iterate(9, line -> line < REFUNDS, line -> line + 10)
-                    .forEach(line -> stripe.injectFaults(payments.get(line), Fault.REPLY_IS_LOST));
+                    .forEach(line -> stripe.injectFaults(payments.get(line), Fault.RESPONSE_IS_LOST));
             var killed = new CompletableFuture<Boolean>();
             stripe.beforeRefunding(payment -> {
                 if (payment.equals(payments.get(REFUNDS / 2)) && !killed.isDone()) {
@@ -73,11 +73,11 @@ class ManySellersIT {
                             + "' FROM batches"))
                     .as("never paused")
                     .isOne();
-            // The kill and the lost replies may stop calls too, but for other reasons than these.
+            // The kill and the lost responses may stop calls too, but for other reasons than these.
             assertThat(scene.number("""
                             SELECT COUNT(*) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id
                             JOIN payments p ON p.caller = j.caller AND p.payment_id = j.payment_id
-                            WHERE a.stop_reason IN ('seller_disconnected', 'credentials_refused', 'paused')
+                            WHERE a.stop_reason IN ('seller_disconnected', 'credentials_rejected', 'paused')
                             AND p.seller <> 'acct_organiser0'"""))
                     .as("stopped calls of the other sellers")
                     .isZero();
@@ -99,7 +99,7 @@ class ManySellersIT {
             long lost =
                     scene.number("SELECT COUNT(*) FROM refund_attempts WHERE kind = 'send' AND outcome = 'unknown'");
             System.out.printf(
-                    "%d lost replies, %d sends cut off by the kill; payments by their refunds at Stripe: %s%n",
+                    "%d lost responses, %d sends cut off by the kill; payments by their refunds at Stripe: %s%n",
                     lost, killedSends, scene.countByRefunds("stripe", payments));
             assertThat(scene.countByRefunds("stripe", payments))
                     .isEqualTo(Map.of(List.of(TICKET_MINOR), (long) REFUNDS));

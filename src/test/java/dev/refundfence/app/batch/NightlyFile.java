@@ -12,7 +12,7 @@ import java.nio.file.Path;
 record NightlyFile(int lines) {
 
     private static final int REFUNDS_A_PAYMENT = 10;
-    private static final int REFUSED_EVERY = 50;
+    private static final int REJECTED_EVERY = 50;
     private static final int AMOUNT = 100;
 
     static final String CURRENCY = "TWD";
@@ -21,8 +21,8 @@ record NightlyFile(int lines) {
     static final int CAPTURED = REFUNDS_A_PAYMENT * AMOUNT;
 
     /** The number of lines that exceed their payment. */
-    int refused() {
-        return lines / REFUSED_EVERY;
+    int rejected() {
+        return lines / REJECTED_EVERY;
     }
 
     /** How many payments the refunds share. */
@@ -41,7 +41,7 @@ record NightlyFile(int lines) {
             out.write(
                     "operation_key,payment_id,provider,provider_payment_id,captured_minor,amount_minor,currency,reason\n");
             for (int i = 1; i <= lines; i++) {
-                int amount = i % REFUSED_EVERY == 0 ? CAPTURED + AMOUNT : AMOUNT;
+                int amount = i % REJECTED_EVERY == 0 ? CAPTURED + AMOUNT : AMOUNT;
                 String payment = payment((i - 1) / REFUNDS_A_PAYMENT);
                 out.write("batch-" + i + "," + payment + ",ledger,wallet-" + payment + "/" + payment + "," + CAPTURED
                         + "," + amount + "," + CURRENCY + ",\"nightly, line " + i + "\"\n");

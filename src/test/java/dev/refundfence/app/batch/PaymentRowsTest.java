@@ -30,7 +30,7 @@ class PaymentRowsTest {
             Received Authorised SentForSettle Settled | P1 20.00 EUR
             Received Authorised                       | P1 20.00 EUR
             Authorised SentForSettle Cancelled        | P1 20.00 EUR
-            Received Refused                          | Record Type: refused
+            Received Rejected                          | Record Type: rejected
             Received Authorised Cancelled             | Record Type: cancelled
             Authorised Expired                        | Record Type: expired
             Refunded                                  | Record Type: refunded
@@ -89,7 +89,7 @@ class PaymentRowsTest {
     void damaged_ids_are_not_merged() throws IOException {
         List<String> rows = List.of("8.51546E+15,Settled,EUR,45.00\n", "8.51546E+15,Settled,EUR,45.00\n");
 
-        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly("id_damaged", "id_damaged");
+        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly("id_corrupted", "id_corrupted");
     }
 
     @Test
@@ -97,7 +97,7 @@ class PaymentRowsTest {
         List<String> rows = List.of("P1,Settled,EUR,45.00\n", "P1,Refun");
 
         assertThatThrownBy(() -> read(ADYEN_HEADER, rows, ADYEN + "&amount=20"))
-                .isInstanceOf(RefusedFileException.class)
+                .isInstanceOf(InvalidFileException.class)
                 .hasMessageStartingWith("line 3:");
     }
 
@@ -166,7 +166,7 @@ class PaymentRowsTest {
             }
             expected.add(
                     i % 10 == 0
-                            ? "Record Type: refused"
+                            ? "Record Type: rejected"
                             : id + " 20.00 EUR" + (i % 10 == 1 ? ", refunded in file" : ""));
         }
         Collections.shuffle(rows, new Random(1));

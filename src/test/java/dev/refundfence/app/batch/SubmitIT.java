@@ -57,7 +57,7 @@ class SubmitIT {
     @Test
     void command_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
         NightlyFile batch = new NightlyFile(Integer.getInteger("submit.lines", 1_000));
-        int accepted = batch.lines() - batch.refused();
+        int accepted = batch.lines() - batch.rejected();
         IntStream.range(0, batch.payments())
                 .forEach(i -> shop.captureAtLedger(NightlyFile.payment(i), NightlyFile.CAPTURED, NightlyFile.CURRENCY));
         Path file = batch.write(home.resolve("refunds.csv"));
@@ -69,13 +69,13 @@ class SubmitIT {
 
         // This run finds the batch, or makes a new one if that has ended already.
         assertThat(refunds("submit", "--yes", "--confirm=repeats_line", file))
-                .contains("lines not paid: " + batch.refused() + ";")
+                .contains("lines not paid: " + batch.rejected() + ";")
                 .endsWith("exit 1");
         assertThat(moved(batch)).isEqualTo(accepted);
 
-        // The batch has ended with refused lines, so the same file is now a new batch.
+        // The batch has ended with rejected lines, so the same file is now a new batch.
         assertThat(refunds("submit", "--yes", "--confirm=repeats_line", file))
-                .contains(accepted + " skipped", "lines not paid: " + batch.refused() + ";")
+                .contains(accepted + " skipped", "lines not paid: " + batch.rejected() + ";")
                 .doesNotContain("uploaded before");
         assertThat(shop.count("ready") + shop.count("running")).isZero();
         assertThat(moved(batch)).isEqualTo(accepted);

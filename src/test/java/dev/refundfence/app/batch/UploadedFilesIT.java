@@ -55,12 +55,12 @@ class UploadedFilesIT {
         assertThat(shop.storedRefunds("upload_")).isZero();
         String paid = refunds("submit", "--yes", file);
         assertThat(paid)
-                .contains("uploaded before", "finished: 2 paid, 1 refused")
+                .contains("uploaded before", "finished: 2 paid, 1 rejected")
                 .endsWith("exit 1");
 
         String result = Files.readString(folder.resolve("refunds.batch-" + id(paid) + ".result.csv"));
         assertThat(result)
-                .contains(";all;'=1+1;EUR;paid;succeeded;45,00;45,00;EUR;re_", ";late,'=2+2;", ";EUR;refused;");
+                .contains(";all;'=1+1;EUR;paid;succeeded;45,00;45,00;EUR;re_", ";late,'=2+2;", ";EUR;rejected;");
         Files.writeString(file, result.replace(";1.500;", ";1,50;"));
         assertThat(refunds("submit", "--yes", file))
                 .contains("finished: 1 paid, 2 skipped", "every line is paid")
@@ -88,7 +88,7 @@ class UploadedFilesIT {
                         "--confirm=none")
                 .endsWith("exit 4");
         assertThat(refunds("submit", "--yes", "--confirm=none", file))
-                .contains("1 refused")
+                .contains("1 rejected")
                 .endsWith("exit 1");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L);
 
@@ -110,7 +110,7 @@ class UploadedFilesIT {
 
         assertThat(output)
                 .contains("60.00 EUR in 3 refunds", "will not be paid: 20.00 EUR in 1 refund")
-                .contains("finished: 2 paid, 1 refused")
+                .contains("finished: 2 paid, 1 rejected")
                 .endsWith("exit 1");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_two_tickets")).containsExactly(2_000L, 2_000L);
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_has_money")).containsExactly(2_000L);
@@ -167,7 +167,7 @@ class UploadedFilesIT {
         String started = refunds("submit", "--check-again", "--yes", file);
 
         assertThat(preview).contains("batch " + id(started) + " has the unpaid lines");
-        assertThat(started).contains("batch " + id(started) + " has the unpaid lines", "finished: 1 paid, 1 refused");
+        assertThat(started).contains("batch " + id(started) + " has the unpaid lines", "finished: 1 paid, 1 rejected");
         assertThat(result).hasContent(saved);
     }
 
@@ -184,7 +184,7 @@ class UploadedFilesIT {
                 amount,
                 export);
 
-        assertThat(preview.apply("--map=amount_column=Price")).contains("2 refused", "key_repeated", "item_column");
+        assertThat(preview.apply("--map=amount_column=Price")).contains("2 rejected", "key_repeated", "item_column");
         assertThat(preview.apply("--map=amount=45")).contains("1 duplicate", "REFUNDED ONCE");
     }
 
@@ -272,7 +272,7 @@ class UploadedFilesIT {
         Path file = file(line("by_api", "5", ""));
         String path = "/v1/batches/" + id(refunds("submit", file));
 
-        assertThat(start(path, "another").brief()).isEqualTo("409 digest_differs");
+        assertThat(start(path, "another").brief()).isEqualTo("409 digest_mismatch");
         shop.allowSendsTo("stripe", false);
         try {
             assertThat(start(path, API.get(path).text("digest")).brief()).isEqualTo("200 running");

@@ -41,7 +41,7 @@ class DisputesIT {
         caller.post("/v1/payments/fraud/dispute", null, "{\"disputed\":false}");
         assertThat(refund("fraud-2", "fraud").text("code")).isEqualTo("exceeds_refundable");
 
-        assertThat(caller.get("/v1/payments/fraud").text("outside_minor")).isEqualTo("10000");
+        assertThat(caller.get("/v1/payments/fraud").text("external_minor")).isEqualTo("10000");
         assertThat(STRIPE.paidOrPendingAmounts("pi_fraud")).isEmpty();
         assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans);
     }

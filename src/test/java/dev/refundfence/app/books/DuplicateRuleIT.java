@@ -96,7 +96,7 @@ class DuplicateRuleIT {
     @Test
     void refund_declined_after_a_small_lost_dispute_needs_review() throws InterruptedException {
         Purchase purchase = Purchase.at("stripe", 20_000);
-        SharedStack.STRIPE.refuseAlways(purchase.id(), "\"code\":\"charge_disputed\"");
+        SharedStack.STRIPE.rejectAlways(purchase.id(), "\"code\":\"charge_disputed\"");
         purchase.fake().limitDisputeTo(purchase.id(), 2_000);
         purchase.reportDispute("needs_response");
         purchase.ask(REFUND, 15_000);

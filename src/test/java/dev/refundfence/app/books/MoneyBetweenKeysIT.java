@@ -65,7 +65,7 @@ class MoneyBetweenKeysIT {
         Response meanwhile = payment.ask("transferred-2", 10_000);
         OPERATORS.approve(transfer, "close 100.00 EUR");
 
-        assertThat(meanwhile.brief()).isEqualTo("422 balance_undecided");
+        assertThat(meanwhile.brief()).isEqualTo("422 balance_reserved");
         assertThat(payment.ask("transferred-2", 10_000).brief()).isEqualTo("422 exceeds_refundable");
         ends(payment, "new key " + meanwhile.brief(), "Stripe moved [], refunded 0, outside 10000, refundable 0");
     }
@@ -80,11 +80,11 @@ class MoneyBetweenKeysIT {
         payment.awaitRest();
         assertThat(SHOP.stateAndReason("slowbank")).isEqualTo("manual_review pending_too_long");
 
-        assertThat(payment.propose("confirm_nothing_moved", "").brief()).isEqualTo("409 outflow_counts");
+        assertThat(payment.propose("confirm_nothing_moved", "").brief()).isEqualTo("409 payout_recorded");
         STRIPE.setStatusOfAllRefunds(payment.atStripe(), "succeeded");
 
         SHOP.awaitState("slowbank", "succeeded");
-        ends(payment, "'nothing moved' refused", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
+        ends(payment, "'nothing moved' rejected", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
     }
 
     /** One operator may refund and decide up to 50.00 CHF alone. */
@@ -99,7 +99,7 @@ class MoneyBetweenKeysIT {
         assertThat(booking.brief()).isEqualTo("409 not_applicable");
         payment.reject();
         assertThat(SHOP.events("alone")).doesNotContain("refund.succeeded");
-        ends(payment, "booking refused", "Stripe moved [], refunded 0, outside 0, refundable 10000");
+        ends(payment, "booking rejected", "Stripe moved [], refunded 0, outside 0, refundable 10000");
     }
 
     /** This shop's daily limit is the payment's amount. */
@@ -110,7 +110,7 @@ class MoneyBetweenKeysIT {
                     captured(new PaymentScene(limited, "limited", "withdrawn", new Money(10_000, "EUR")));
             payment.operatorAsks(10_000);
             Response meanwhile = payment.ask("of-the-shop", 10_000);
-            assertThat(meanwhile.brief()).isEqualTo("422 balance_undecided");
+            assertThat(meanwhile.brief()).isEqualTo("422 balance_reserved");
 
             payment.reject();
 
@@ -137,7 +137,7 @@ class MoneyBetweenKeysIT {
         payment.awaitRest();
         assertThat(payment.propose("paid_another_way", "").brief()).isEqualTo("409 may_be_paid");
 
-        ends(payment, "transfer refused", "Stripe moved [], refunded 0, outside 8400, refundable 0");
+        ends(payment, "transfer rejected", "Stripe moved [], refunded 0, outside 8400, refundable 0");
     }
 
     @ParameterizedTest
@@ -145,8 +145,8 @@ class MoneyBetweenKeysIT {
     void no_transfer_is_taken_after_stripe_said_that_the_customer_has_the_money(String code) {
         PaymentScene payment = captured(code, 5_600, "EUR");
         boolean disputed = code.equals("charge_disputed");
-        STRIPE.refuseNext(payment.atStripe(), "\"code\":\"" + code + "\"");
-        // After the read, so that only the refusal tells of it.
+        STRIPE.rejectNext(payment.atStripe(), "\"code\":\"" + code + "\"");
+        // After the read, so that only the rejection tells of it.
         STRIPE.duringNextPaymentRead(
                 payment.atStripe(),
                 disputed
@@ -161,7 +161,7 @@ class MoneyBetweenKeysIT {
                 .isEqualTo(disputed ? "409 not_applicable" : "409 may_be_paid");
         ends(
                 payment,
-                "transfer refused",
+                "transfer rejected",
                 "Stripe moved " + (disputed ? "[]" : "[5600]") + ", refunded 0, outside 5600, refundable 0");
     }
 
@@ -188,7 +188,7 @@ class MoneyBetweenKeysIT {
 
         assertThat(refunds("settlement", "stripe", report)).contains("[chargeback]: 1, of which 1 open", "exit 1");
         Response meanwhile = payment.ask("reported", 1_000);
-        assertThat(meanwhile.brief()).isEqualTo("422 balance_undecided");
+        assertThat(meanwhile.brief()).isEqualTo("422 balance_reserved");
         STRIPE.dispute(payment.atStripe(), "lost");
         captureAtStripe(payment);
         payment.awaitRest();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.services.Stack;
@@ -49,7 +49,7 @@ class NoRequestIsForgottenIT {
     void a_send_that_stripe_declines_for_an_unknown_dispute_is_held(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
-        SharedStack.STRIPE.refuseNext(purchase.id(), "\"code\":\"charge_disputed\"");
+        SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"charge_disputed\"");
         SharedStack.STRIPE.duringNextPaymentRead(
                 purchase.id(), () -> purchase.fake().dispute(purchase.id(), "needs_response"));
 
@@ -64,9 +64,9 @@ class NoRequestIsForgottenIT {
     }
 
     @Test
-    void a_refund_that_adyen_refuses_for_an_unknown_dispute_is_paid_after_the_win_without_a_person()
+    void a_refund_that_adyen_rejects_for_an_unknown_dispute_is_paid_after_the_win_without_a_person()
             throws InterruptedException {
-        Purchase purchase = heldAfterAdyensRefusal();
+        Purchase purchase = heldAfterAdyensRejection();
 
         purchase.reportDispute("CHARGEBACK_REVERSED");
 
@@ -77,10 +77,10 @@ class NoRequestIsForgottenIT {
         purchase.assertPaidOnce(3_000);
     }
 
-    private static Purchase heldAfterAdyensRefusal() throws InterruptedException {
+    private static Purchase heldAfterAdyensRejection() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         ((FakeAdyen) purchase.fake())
-                .refuseNext(purchase.id(), "Already fully disputed, no balance available for new requested refund");
+                .rejectNext(purchase.id(), "Already fully disputed, no balance available for new requested refund");
         purchase.ask("return", 3_000);
         purchase.awaitSendOrStop("return");
 
@@ -88,14 +88,14 @@ class NoRequestIsForgottenIT {
         purchase.reportDispute("CHARGEBACK");
 
         awaitHold(purchase);
-        assertThat(RefusalScene.desk().open(page(purchase)).text()).contains("we take up your refund again");
+        assertThat(DeclineFixture.desk().open(page(purchase)).text()).contains("we take up your refund again");
         return purchase;
     }
 
     @Test
     void an_operators_declined_refund_stays_in_the_inbox_until_it_is_handled() {
         Purchase purchase = Purchase.at("stripe");
-        SharedStack.STRIPE.refuseNext(purchase.id(), "\"code\":\"expired_card\"");
+        SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"expired_card\"");
         String key = purchase.key("return");
         OPERATORS.post(STACK.operators().first(), "/refunds", """
                 {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,
@@ -106,7 +106,7 @@ class NoRequestIsForgottenIT {
                 "{\"effect\":\"send 30.00 EUR\"}");
         assertThat(purchase.awaitDecision("return")).isEqualTo("failed");
 
-        DeskClient desk = RefusalScene.desk();
+        DeskClient desk = DeclineFixture.desk();
         assertThat(desk.open("/desk?cause=unpaid").text()).contains(key);
         assertThat(desk.open(page(purchase)).text()).contains("Mark as handled");
         String id = OPERATORS
@@ -121,7 +121,7 @@ class NoRequestIsForgottenIT {
     }
 
     @Test
-    void a_request_that_lists_itself_as_an_earlier_refund_is_refused() {
+    void a_request_that_lists_itself_as_an_earlier_refund_is_rejected() {
         Purchase purchase = Purchase.at("adyen");
 
         Response answer = SHOP.post(

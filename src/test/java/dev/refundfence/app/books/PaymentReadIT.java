@@ -46,7 +46,7 @@ class PaymentReadIT {
 
         refund(name, name, 9_000, currency);
 
-        assertThat(end(name, "failed")).isEqualTo("failed payment_currency_differs, moved []");
+        assertThat(end(name, "failed")).isEqualTo("failed payment_currency_mismatch, moved []");
     }
 
     @Test
@@ -89,7 +89,7 @@ class PaymentReadIT {
         STRIPE.refundInDashboard("pi_earlier", 3_000);
 
         assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review possible_duplicate, moved [3000]");
-        assertThat(caller.get("/v1/payments/earlier").text("outside_minor")).isEqualTo("3000");
+        assertThat(caller.get("/v1/payments/earlier").text("external_minor")).isEqualTo("3000");
     }
 
     @Test

@@ -4,9 +4,9 @@ import static dev.refundfence.app.support.Purchase.amount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Purchase;
-import dev.refundfence.app.support.RefusalScene;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class ProvidersWordCountsIT {
     }
 
     private static String providersPage() {
-        return RefusalScene.desk().open("/desk/providers").text();
+        return DeclineFixture.desk().open("/desk/providers").text();
     }
 
     private static Purchase chargedBack() throws InterruptedException {

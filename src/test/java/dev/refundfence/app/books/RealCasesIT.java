@@ -50,8 +50,8 @@ class RealCasesIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void refund_without_balance_waits_for_two_people_and_is_sent_under_a_new_key_when_stripe_repeats_its_refusal() {
-        STRIPE.refuseNext("pi_poor", NO_MONEY);
+    void refund_without_balance_waits_for_two_people_and_is_sent_under_a_new_key_when_stripe_repeats_its_rejection() {
+        STRIPE.rejectNext("pi_poor", NO_MONEY);
         refund("poor", "manual_review");
         assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
 
@@ -164,7 +164,7 @@ class RealCasesIT {
 
     @Test
     void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws Exception {
-        STRIPE.refuseNext("pi_before", NO_MONEY);
+        STRIPE.rejectNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
         owner().sql(
                         "UPDATE refund_jobs SET operation_key = 'after' WHERE caller = 'cases' AND operation_key = 'before'")

@@ -10,8 +10,8 @@ import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.Reply;
 import dev.refundfence.fake.Request;
+import dev.refundfence.fake.Response;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
@@ -61,11 +61,11 @@ class MakersDescriptionsTest {
     private final Set<String> undescribed = new ConcurrentSkipListSet<>();
 
     @Test
-    void adyens_requests_replies_and_events() throws IOException {
+    void adyens_requests_responses_and_events() throws IOException {
         JsonNode webhooks = file("adyen/webhooks-v1.json");
         try (FakeProvider adyen = FakeProvider.start("adyen")) {
             exercise("adyen", adyen, List.of(file("adyen/checkout-v72.json")));
-            for (String status : List.of("REFUNDED_REVERSED", "POSTPONED_REFUND", FakeAdyen.REFUSED)) {
+            for (String status : List.of("REFUNDED_REVERSED", "POSTPONED_REFUND", FakeAdyen.DECLINED)) {
                 adyen.setStatusOfAllRefunds(adyen.paymentId(1), status);
             }
             Stream.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")
@@ -133,7 +133,7 @@ class MakersDescriptionsTest {
     }
 
     @Test
-    void paypals_requests_replies_and_events() throws IOException {
+    void paypals_requests_responses_and_events() throws IOException {
         JsonNode webhooks = file("paypal/webhooks-v1.json");
         try (FakeProvider paypal = FakeProvider.start("paypal")) {
             paypal.capture(paypal.paymentId(1), 1_500, "EUR");
@@ -188,7 +188,7 @@ class MakersDescriptionsTest {
 
     /** Makes every request that the adapter has, and meets every error of the fake. */
     private void exercise(String name, FakeProvider fake, List<JsonNode> descriptions) {
-        fake.observeRequestsAndReplies((request, reply) -> validate(descriptions, request, reply));
+        fake.observeRequestsAndResponses((request, response) -> validate(descriptions, request, response));
         TestAccount account = account(name, fake);
         String payment = fake.paymentId(1);
         fake.capture(payment, 1_500, "EUR");
@@ -208,7 +208,7 @@ class MakersDescriptionsTest {
         fake.failAllRefunds(payment);
     }
 
-    private void validate(List<JsonNode> descriptions, Request request, Reply reply) {
+    private void validate(List<JsonNode> descriptions, Request request, Response response) {
         String method = request.method().toLowerCase(Locale.ROOT);
         for (JsonNode description : descriptions) {
             for (Map.Entry<String, JsonNode> path : description.path("paths").properties()) {
@@ -225,10 +225,10 @@ class MakersDescriptionsTest {
                                 .forEach(field -> faults.add(name + " has no field " + field));
                     }
                     validate(
-                            name + " " + reply.status(),
+                            name + " " + response.status(),
                             description,
-                            content(operation.path("responses").path("" + reply.status())),
-                            reply.body());
+                            content(operation.path("responses").path("" + response.status())),
+                            response.body());
                     return;
                 }
             }

@@ -43,22 +43,22 @@ class ProviderCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "stripe, REFUSES_CREDENTIALS, CREDENTIALS",
-        "adyen, REFUSES_CREDENTIALS, CREDENTIALS",
-        "paypal, REFUSES_CREDENTIALS, CREDENTIALS",
-        "mollie, REFUSES_CREDENTIALS, CREDENTIALS",
+        "stripe, REJECTS_CREDENTIALS, CREDENTIALS",
+        "adyen, REJECTS_CREDENTIALS, CREDENTIALS",
+        "paypal, REJECTS_CREDENTIALS, CREDENTIALS",
+        "mollie, REJECTS_CREDENTIALS, CREDENTIALS",
         "stripe, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
         "adyen, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
         "paypal, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
         "mollie, REFUNDS_A_HUNDREDFOLD, AMOUNTS",
         "stripe, IGNORES_KEYS, KEY",
-        "adyen, IGNORES_KEYS, KEY LOST_REPLY",
+        "adyen, IGNORES_KEYS, KEY LOST_RESPONSE",
         "paypal, IGNORES_KEYS, KEY",
         "mollie, IGNORES_KEYS, KEY",
-        "stripe, DROPS_REFERENCES, LOST_REPLY",
-        "adyen, DROPS_REFERENCES, LOST_REPLY",
-        "paypal, DROPS_REFERENCES, LOST_REPLY",
-        "mollie, DROPS_REFERENCES, LOST_REPLY",
+        "stripe, DROPS_REFERENCES, LOST_RESPONSE",
+        "adyen, DROPS_REFERENCES, LOST_RESPONSE",
+        "paypal, DROPS_REFERENCES, LOST_RESPONSE",
+        "mollie, DROPS_REFERENCES, LOST_RESPONSE",
         "stripe, LISTS_NOTHING, DELAY",
         "paypal, LISTS_NOTHING, DELAY",
         "mollie, LISTS_NOTHING, DELAY",
@@ -109,7 +109,7 @@ class ProviderCheckTest {
     }
 
     @Test
-    void the_command_says_what_it_does_prints_no_secret_and_refuses_a_live_key(@TempDir Path folder) throws Exception {
+    void the_command_says_what_it_does_prints_no_secret_and_rejects_a_live_key(@TempDir Path folder) throws Exception {
         try (FakeProvider mollie = FakeProvider.start("mollie")) {
             mollie.capture("tr_1", 10_000, "EUR");
             String key = mollie.settings().get("api-key");

@@ -53,7 +53,7 @@ class CommandSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refunds.db.password=hidden", "--refunds.db.password", "--jsno"})
-    void argument_that_spring_would_ignore_is_refused(String argument) {
+    void argument_that_spring_would_ignore_is_rejected(String argument) {
         assertThat(refunds("verify", argument))
                 .contains("neither an option")
                 .doesNotContain("hidden")

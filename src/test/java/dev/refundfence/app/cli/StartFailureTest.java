@@ -2,7 +2,7 @@ package dev.refundfence.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.web.server.PortInUseException;
@@ -10,19 +10,19 @@ import org.springframework.boot.web.server.PortInUseException;
 class StartFailureTest {
     @Test
     void missing_service_keeps_its_status_under_whatever_spring_wraps_around_it() {
-        Throwable wrapped = wrap(StartRefusedException.serviceUnusable("no database at db:3306", null));
+        Throwable wrapped = wrap(StartupException.serviceUnusable("no database at db:3306", null));
 
-        assertThat(StartRefusedException.findIn(wrapped))
+        assertThat(StartupException.findIn(wrapped))
                 .get()
-                .extracting(StartRefusedException::getExitCode, Throwable::getMessage)
+                .extracting(StartupException::getExitCode, Throwable::getMessage)
                 .containsExactly(ExitStatus.SERVICE_MISSING, "no database at db:3306");
     }
 
     @Test
     void wrong_configuration_is_a_usage_error() {
-        Throwable wrapped = wrap(StartRefusedException.wrongConfiguration(List.of("refunds.db.url is not set")));
+        Throwable wrapped = wrap(StartupException.wrongConfiguration(List.of("refunds.db.url is not set")));
 
-        assertThat(StartRefusedException.findIn(wrapped)).get().satisfies(failure -> {
+        assertThat(StartupException.findIn(wrapped)).get().satisfies(failure -> {
             assertThat(failure.getExitCode()).isEqualTo(ExitStatus.USAGE_ERROR);
             assertThat(failure.getMessage()).contains("refunds.db.url is not set");
         });
@@ -30,7 +30,7 @@ class StartFailureTest {
 
     @Test
     void busy_port_is_named_with_its_settings() {
-        assertThat(StartRefusedException.findIn(wrap(new PortInUseException(8080))))
+        assertThat(StartupException.findIn(wrap(new PortInUseException(8080))))
                 .get()
                 .satisfies(failure ->
                         assertThat(failure.getMessage()).contains("8080", "SERVER_PORT", "MANAGEMENT_SERVER_PORT"));
@@ -38,7 +38,7 @@ class StartFailureTest {
 
     @Test
     void anything_else_keeps_its_stack_trace() {
-        assertThat(StartRefusedException.findIn(wrap(new IllegalStateException("a fault of ours"))))
+        assertThat(StartupException.findIn(wrap(new IllegalStateException("a fault of ours"))))
                 .isEmpty();
     }
 

@@ -22,7 +22,7 @@ class SubmitTest {
                 withdrawn_while_waiting,withdrawn,
                 withdrawn_when_submitted,withdrawn,cancelled
                 failed_earlier,skipped,failed
-                refused,refused,
+                rejected,rejected,
                 """);
 
         assertThat(Submit.countUnpaidLines(result)).isEqualTo(2);

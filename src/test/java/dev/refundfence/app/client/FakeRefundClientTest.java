@@ -35,7 +35,7 @@ class FakeRefundClientTest extends RefundClientSuite {
 
     @Override
     RefundClient clientWithAWrongSecret() {
-        fake.refuseCredentials(true);
+        fake.rejectCredentials(true);
         return fake;
     }
 

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
-import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.CredentialsRejectedException;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
-import dev.refundfence.client.RefundAnswer;
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.RefundOutcome;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
@@ -110,13 +110,13 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_second_click_is_refused_for_the_balance_that_it_has_seen_and_all_is_the_rest() throws Exception {
+    void a_second_click_is_rejected_for_the_balance_that_it_has_seen_and_all_is_the_rest() throws Exception {
         var first = new NewRefund(id, id, euros(30)).ifRefundableIs(euros(100));
         var rest = NewRefund.allThatIsLeft(id + 3, id, "EUR").withReason("cancelled", Map.of());
         assertThat(refunds.request(first)).isEqualTo(new Acceptance.Accepted());
         refunds.await(id, PATIENCE);
 
-        assertThat(refusal(new NewRefund(id + 2, id, euros(30)).ifRefundableIs(euros(100))))
+        assertThat(rejection(new NewRefund(id + 2, id, euros(30)).ifRefundableIs(euros(100))))
                 .isEqualTo("balance_changed");
         assertThat(refunds.await(id + 2, PATIENCE).failureCode()).isEqualTo("balance_changed");
         assertThat(refunds.request(rest)).isEqualTo(new Acceptance.Accepted());
@@ -131,7 +131,7 @@ abstract class RefundClientSuite {
     void a_request_that_waits_is_accepted_during_a_pause_and_its_repeat_gets_the_providers_answer() throws Exception {
         var request = new NewRefund(id, id, euros(30));
         pauseSends(true);
-        RefundAnswer early;
+        RefundOutcome early;
         try {
             early = refunds.requestAndWait(request, Duration.ofSeconds(1));
         } finally {
@@ -142,7 +142,7 @@ abstract class RefundClientSuite {
         assertThat(early.acceptance()).isEqualTo(new Acceptance.Accepted());
         assertThat(early.refund().state()).isEqualTo(State.READY);
         assertThat(refunds.requestAndWait(request, PATIENCE))
-                .isEqualTo(new RefundAnswer(new Acceptance.AlreadyAccepted(), paid));
+                .isEqualTo(new RefundOutcome(new Acceptance.AlreadyAccepted(), paid));
         assertThat(refunds.requestAndWait(new NewRefund(id, id, euros(31)), PATIENCE)
                         .refund())
                 .as("another refund's state")
@@ -174,7 +174,7 @@ abstract class RefundClientSuite {
                 .map(Refund::key)
                 .doesNotContain(id);
         assertThatThrownBy(() -> clientWithAWrongSecret().outcomes(null))
-                .isInstanceOf(CredentialsRefusedException.class);
+                .isInstanceOf(CredentialsRejectedException.class);
     }
 
     @Test
@@ -196,7 +196,7 @@ abstract class RefundClientSuite {
         assertThat(List.of(refunds.register(both), refunds.register(first)))
                 .containsOnly(new Registration.AlreadyRegistered());
 
-        assertThat(refusal(new NewRefund(id, first, euros(101)))).isEqualTo("exceeds_refundable");
+        assertThat(rejection(new NewRefund(id, first, euros(101)))).isEqualTo("exceeds_refundable");
         assertThat(refunds.request(new NewRefund(id + 2, first, euros(100)))).isEqualTo(new Acceptance.Accepted());
     }
 
@@ -211,9 +211,9 @@ abstract class RefundClientSuite {
                 List.of(new EarlierRefund(3_000, then, null, id), new EarlierRefund(1_000, null, null, null, true)));
 
         assertThat(refunds.register(wrong)).hasFieldOrPropertyWithValue("code", "history_invalid");
-        assertThat(refusal(new NewRefund(id, wrong, euros(30)))).isEqualTo("history_invalid");
+        assertThat(rejection(new NewRefund(id, wrong, euros(30)))).isEqualTo("history_invalid");
         var unpaid = old.withEarlierRefunds(List.of(new EarlierRefund(2_000, null, null, id)));
-        assertThat(refusal(new NewRefund(id, unpaid, euros(20)))).isEqualTo("history_invalid");
+        assertThat(rejection(new NewRefund(id, unpaid, euros(20)))).isEqualTo("history_invalid");
         refunds.register(right);
         assertThat(refunds.request(new NewRefund(id, right, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
         assertThat(refunds.register(right)).isEqualTo(new Registration.AlreadyRegistered());
@@ -221,7 +221,7 @@ abstract class RefundClientSuite {
         assertThat(refunds.await(id, PATIENCE))
                 .extracting(Refund::state, Refund::paidAmount)
                 .containsExactly(State.SUCCEEDED, euros(30));
-        assertThat(refusal(new NewRefund(id + 2, old, euros(61)))).isEqualTo("exceeds_refundable");
+        assertThat(rejection(new NewRefund(id + 2, old, euros(61)))).isEqualTo("exceeds_refundable");
         refunds.request(new NewRefund(id + 3, old, euros(60)));
         assertThat(refunds.await(id + 3, PATIENCE).state()).isEqualTo(State.SUCCEEDED);
         assertThat(paidAtStripe()).containsExactly(6_000L);
@@ -255,17 +255,17 @@ abstract class RefundClientSuite {
                 .isEqualTo(new Registration.AlreadyRegistered());
 
         assertThat(refunds.request(new NewRefund(id, order, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
-        assertThat(refusal(new NewRefund(id + 2, order, euros(71)))).isEqualTo("exceeds_refundable");
+        assertThat(rejection(new NewRefund(id + 2, order, euros(71)))).isEqualTo("exceeds_refundable");
         assertThat(refunds.request(new NewRefund(id + 3, order, euros(70)))).isEqualTo(new Acceptance.Accepted());
         refunds.await(id + 3, PATIENCE);
         assertThat(paidAtStripe()).containsExactly(3_000L, 7_000L);
     }
 
     @Test
-    void a_carried_payment_that_contradicts_the_registered_one_is_refused() {
+    void a_carried_payment_that_contradicts_the_registered_one_is_rejected() {
         var other = new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100));
 
-        assertThat(refusal(new NewRefund(id, other, euros(30)))).isEqualTo("payment_conflict");
+        assertThat(rejection(new NewRefund(id, other, euros(30)))).isEqualTo("payment_conflict");
         assertThat(refunds.status(id)).isEmpty();
     }
 
@@ -274,7 +274,7 @@ abstract class RefundClientSuite {
         assertThat(refunds.request(new NewRefund(id, "unknown", euros(30))))
                 .isInstanceOf(Acceptance.Deferred.class)
                 .hasFieldOrPropertyWithValue("code", "payment_unknown");
-        assertThat(refusal(new NewRefund(id, id, new Money(3_000, "USD")))).isEqualTo("currency_mismatch");
+        assertThat(rejection(new NewRefund(id, id, new Money(3_000, "USD")))).isEqualTo("currency_mismatch");
 
         assertThat(refunds.status(id)).isEmpty();
 
@@ -284,15 +284,15 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void more_than_is_left_stays_refused_although_money_comes_back() throws Exception {
+    void more_than_is_left_stays_rejected_although_money_comes_back() throws Exception {
         refunds.request(new NewRefund(id, id, euros(70)));
         refunds.await(id, PATIENCE);
         var more = new NewRefund(id + 2, id, euros(31));
         Acceptance rejection = refunds.request(more);
         assertThat(rejection)
                 .isInstanceOfSatisfying(
-                        Acceptance.Refused.class,
-                        refused -> assertThat(refused.refundable()).isEqualTo(euros(30)));
+                        Acceptance.Rejected.class,
+                        rejected -> assertThat(rejected.refundable()).isEqualTo(euros(30)));
 
         comeBack(id);
 
@@ -344,7 +344,7 @@ abstract class RefundClientSuite {
         assertThat(List.of(refunds.cancel(id), refunds.cancel(id))).containsOnly(Cancellation.CANCELLED);
         assertThat(refunds.status(id)).isEmpty();
 
-        RefundAnswer late = refunds.requestAndWait(new NewRefund(id, id, euros(30)), PATIENCE);
+        RefundOutcome late = refunds.requestAndWait(new NewRefund(id, id, euros(30)), PATIENCE);
 
         assertThat(late.acceptance()).isEqualTo(new Acceptance.AlreadyAccepted());
         assertThat(late.refund().state()).isEqualTo(State.CANCELLED);
@@ -362,8 +362,8 @@ abstract class RefundClientSuite {
 
         assertThat(refunds.request(request))
                 .isInstanceOfSatisfying(
-                        Acceptance.Refused.class,
-                        refused -> assertThat(refused.code()).isEqualTo("operation_key_cancelled"));
+                        Acceptance.Rejected.class,
+                        rejected -> assertThat(rejected.code()).isEqualTo("operation_key_cancelled"));
         assertThat(refunds.status(id)).isEmpty();
     }
 
@@ -376,14 +376,14 @@ abstract class RefundClientSuite {
                         () -> wrong.request(new NewRefund(id, id, euros(30))),
                         () -> wrong.status(id),
                         () -> wrong.cancel(id)))
-                .allSatisfy(call -> assertThatThrownBy(call::run).isInstanceOf(CredentialsRefusedException.class));
+                .allSatisfy(call -> assertThatThrownBy(call::run).isInstanceOf(CredentialsRejectedException.class));
         assertThat(paid()).isEmpty();
     }
 
-    private String refusal(NewRefund request) {
+    private String rejection(NewRefund request) {
         Acceptance answer = refunds.request(request);
-        assertThat(answer).isInstanceOf(Acceptance.Refused.class);
-        return ((Acceptance.Refused) answer).code();
+        assertThat(answer).isInstanceOf(Acceptance.Rejected.class);
+        return ((Acceptance.Rejected) answer).code();
     }
 
     private static Money euros(long euros) {

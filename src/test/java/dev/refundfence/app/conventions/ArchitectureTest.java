@@ -302,7 +302,7 @@ class ArchitectureTest {
         slices().matching(BASE + ".(*)..").should().beFreeOfCycles().check(CODE);
     }
 
-    /** For MySQL jOOQ writes them with a row alias or a list of derived columns, which the embedded MariaDB refuses. */
+    /** For MySQL jOOQ writes them with a row alias or a list of derived columns, which the embedded MariaDB rejects. */
     @Test
     void no_statement_uses_syntax_that_mariadb_rejects() {
         assertThat(CODE.stream()

@@ -21,7 +21,7 @@ class LauncherTest {
     private static final Path LAUNCHER = Folders.home().resolve("refunds");
 
     @Test
-    void command_that_does_not_exist_is_refused_before_anything_is_built() throws Exception {
+    void command_that_does_not_exist_is_rejected_before_anything_is_built() throws Exception {
         Process launcher = run("refund-everything");
 
         assertThat(text(launcher))
@@ -198,7 +198,7 @@ class LauncherTest {
     }
 
     @Test
-    void empty_threshold_stays_set_so_that_it_is_refused(@TempDir Path home) throws Exception {
+    void empty_threshold_stays_set_so_that_it_is_rejected(@TempDir Path home) throws Exception {
         project(home, "echo \"[${REFUNDS_APPROVAL_ABOVE_EUR-unset}]\"");
 
         assertThat(in(home, "mvn", Map.of("REFUNDS_APPROVAL_ABOVE_EUR", ""))).endsWith("[]\nexit 0");

@@ -77,9 +77,9 @@ final class CrashRunner {
         String key = nextKey();
         Trap trap = new Trap(cell.place(), arrival -> isOf(key, arrival));
         pausePoints.respondWith(trap);
-        // After a lost or odd reply, the ledger's webhook could complete the refund before it has reached the place.
+        // After a lost or odd response, the ledger's webhook could complete the refund before it has reached the place.
         Route route = cell.place().route();
-        boolean holdsWebhook = route == Route.REPLY_LOST || route == Route.ODD_AMOUNT;
+        boolean holdsWebhook = route == Route.RESPONSE_LOST || route == Route.ODD_AMOUNT;
         CompletableFuture<Void> request =
                 holdsWebhook ? refundRequest(route, key, "webhook_held") : refundRequest(route, key);
         PausePointServer.Arrival caught = trap.caught()
@@ -110,7 +110,7 @@ final class CrashRunner {
      * What the databases and logs show about a refund.
      *
      * @param moved at the ledger, as {@code REFUND 1 x 100}
-     * @param blocked how many late writes and calls were refused
+     * @param blocked how many late writes and calls were rejected
      */
     record Records(RefundProbe.Status status, String moved, long blocked) {}
 
@@ -125,7 +125,7 @@ final class CrashRunner {
             String moved = records.moved();
             return switch (records.status().state()) {
                 case "succeeded" -> moved.equals("REFUND 1 x 100");
-                case "failed" -> moved.isEmpty() && cell.place().route() == Route.REFUSED;
+                case "failed" -> moved.isEmpty() && cell.place().route() == Route.REJECTED;
                 case "manual_review" -> cell.place().route() == Route.ODD_AMOUNT && moved.equals("REFUND 1 x 100");
                 default -> false;
             };
@@ -157,10 +157,10 @@ final class CrashRunner {
 
     private CompletableFuture<Void> refundRequest(Route route, String key, String... extraFaults) {
         // Beside an open refund of its payment it would queue, which adds a claim and its pause points. The payment has
-        // room for more, so that the ledger would not refuse a second payout.
+        // room for more, so that the ledger would not reject a second payout.
         String payment = "pay-" + key;
         shop.capture(payment, 10_000, "TWD");
-        if (route == Route.REFUSED) {
+        if (route == Route.REJECTED) {
             shop.settle(payment);
         }
         shop.ledger()
@@ -186,7 +186,7 @@ final class CrashRunner {
         private final Predicate<Arrival> filter;
         private final AtomicInteger reached = new AtomicInteger();
         private final CompletableFuture<Arrival> caught = new CompletableFuture<>();
-        private final CompletableFuture<String> reply = new CompletableFuture<>();
+        private final CompletableFuture<String> response = new CompletableFuture<>();
 
         Trap(Cell.Place place, Predicate<Arrival> filter) {
             this.place = place;
@@ -194,22 +194,22 @@ final class CrashRunner {
         }
 
         @Override
-        public String reply(Arrival arrival) {
+        public String response(Arrival arrival) {
             if (!filter.test(arrival)
                     || !arrival.step().equals(place.step())
                     || reached.incrementAndGet() != place.number()) {
                 return "go";
             }
             caught.complete(arrival);
-            return reply.join();
+            return response.join();
         }
 
         CompletableFuture<Arrival> caught() {
             return caught;
         }
 
-        void release(String reply) {
-            this.reply.complete(reply);
+        void release(String response) {
+            this.response.complete(response);
         }
     }
 }

@@ -23,7 +23,7 @@ final class HeldRefunds {
         SEND_STARTED("send", "TRANSACTION_OPEN"),
         CALL_BEGUN("send", "CALL_BEGUN"),
         BEFORE_REQUEST("send", "BEFORE_REQUEST"),
-        RESPONSE_RECEIVED("send", "REPLY_RECEIVED"),
+        RESPONSE_RECEIVED("send", "RESPONSE_RECEIVED"),
         CLAIMED("claim", "COMMITTED"),
         SEND_FINISHED("complete", "TRANSACTION_OPEN"),
         COMPLETED("complete", "COMMITTED"),
@@ -47,13 +47,13 @@ final class HeldRefunds {
     }
 
     /** Holds the first thread that reaches it. All others pass. */
-    private record Hold(Moment moment, CompletableFuture<Void> reached, CompletableFuture<String> reply) {
+    private record Hold(Moment moment, CompletableFuture<Void> reached, CompletableFuture<String> response) {
         Hold(Moment moment) {
             this(moment, new CompletableFuture<>(), new CompletableFuture<>());
         }
 
         String await() {
-            return reached.complete(null) ? reply.join() : "go";
+            return reached.complete(null) ? response.join() : "go";
         }
     }
 
@@ -100,12 +100,12 @@ final class HeldRefunds {
 
     /** Makes the held step throw an exception. */
     void fail(Refund refund) {
-        holds.get(refund.key()).reply().complete("throw");
+        holds.get(refund.key()).response().complete("throw");
     }
 
     void releaseAll() {
-        holds.values().forEach(hold -> hold.reply().complete("go"));
-        hangingClaims.values().forEach(hold -> hold.reply().complete("throw"));
+        holds.values().forEach(hold -> hold.response().complete("go"));
+        hangingClaims.values().forEach(hold -> hold.response().complete("throw"));
     }
 
     /** The provider's own count. */

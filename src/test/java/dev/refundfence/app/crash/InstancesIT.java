@@ -39,7 +39,7 @@ class InstancesIT {
         stack = Stack.start(
                 Progress.printingTo(System.out),
                 StackPlan.temporary(folder)
-                        // A ledger that is slow on a busy machine must not cause time-outs.
+                        // A ledger that is slow on a busy machine must not cause timeouts.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"),
                 DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.caller().caller());

@@ -64,7 +64,7 @@ final class Load implements AutoCloseable {
         IntakeClient endpoint = endpoints.get((int) (turn % endpoints.size()));
         String refund = IntakeClient.refundBody(name + "-pay-" + number % PAYMENTS, 1 + number % 1000, "TWD");
         try {
-            // Without a time-out, a suspended instance would block all callers, leaving no refunds to take over.
+            // Without a timeout, a suspended instance would block all callers, leaving no refunds to take over.
             int status = IntakeClient.send(endpoint.signed("POST", "/v1/refunds", name + "-" + number, refund)
                             .timeout(REQUEST_TIMEOUT))
                     .status();

@@ -20,21 +20,21 @@ record ProcessLogs(Path folder) {
 
     private static final Pattern WRITE =
             Pattern.compile("\"(complete|reschedule|fail|manualReview) returned .*SUPERSEDED");
-    private static final Pattern CALL = Pattern.compile("\"(send|reconcile) returned .*(SUPERSEDED|already_begun)");
+    private static final Pattern CALL = Pattern.compile("\"(send|reconcile) returned .*(SUPERSEDED|already_sent)");
 
-    /** The number of writes that were refused as superseded. */
+    /** The number of writes that were rejected as superseded. */
     long blockedWrites() {
         return count(WRITE);
     }
 
-    /** The number of calls that were refused as superseded or already begun. */
-    long refusedCalls() {
+    /** The number of calls that were rejected as superseded or already begun. */
+    long rejectedCalls() {
         return count(CALL);
     }
 
-    /** The number of refused writes and calls of one refund. */
+    /** The number of rejected writes and calls of one refund. */
     long blocked(String operationKey) {
-        return count(Pattern.compile(" returned .*(SUPERSEDED|already_begun).*/" + operationKey + "\""));
+        return count(Pattern.compile(" returned .*(SUPERSEDED|already_sent).*/" + operationKey + "\""));
     }
 
     /** Waits until the step has ended more than {@code before} times. Gives up silently, because an aborted step logs nothing. */

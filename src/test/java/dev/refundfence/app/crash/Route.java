@@ -6,17 +6,17 @@ import java.util.stream.Stream;
 /** A path that a refund takes through the application, determined by the ledger's behaviour. */
 enum Route {
     PLAIN,
-    REPLY_LOST,
+    RESPONSE_LOST,
     /** Its debit is settled. */
-    REFUSED,
+    REJECTED,
     ODD_AMOUNT;
 
     /** The steps to crash on this route. Its other steps are covered by an earlier route. */
     List<String> steps() {
         return switch (this) {
             case PLAIN -> List.of("accept", "claim", "send", "complete");
-            case REPLY_LOST -> List.of("reschedule", "reconcile");
-            case REFUSED -> List.of("fail");
+            case RESPONSE_LOST -> List.of("reschedule", "reconcile");
+            case REJECTED -> List.of("fail");
             case ODD_AMOUNT -> List.of("manualReview");
         };
     }
@@ -24,10 +24,10 @@ enum Route {
     /** The ledger faults that cause this route. */
     Stream<String> faults() {
         return switch (this) {
-            case PLAIN, REFUSED -> Stream.of();
-            case REPLY_LOST -> Stream.of("cut_reply times=1");
-            // A truthful look-up of its outflow could overtake the write, and there would be no review.
-            case ODD_AMOUNT -> Stream.of("wrong_amount times=1", "wrong_amount on=look_up times=1");
+            case PLAIN, REJECTED -> Stream.of();
+            case RESPONSE_LOST -> Stream.of("cut_response times=1");
+            // A truthful lookup of its outflow could overtake the write, and there would be no review.
+            case ODD_AMOUNT -> Stream.of("wrong_amount times=1", "wrong_amount on=lookup times=1");
         };
     }
 }

@@ -125,7 +125,7 @@ class SendActivityIT {
             worker.stop();
 
             assertOutcomes("frozen", refunds);
-            assertThat(logs.refusedCalls()).as("calls that the fence refused").isPositive();
+            assertThat(logs.rejectedCalls()).as("calls that the fence rejected").isPositive();
         } finally {
             worker.resume();
             other.stop();
@@ -218,7 +218,7 @@ class SendActivityIT {
     }
 
     private static double repeatedSends() {
-        return Metrics.of(stack).sum("refund_calls_refused_total{why=\"already_begun\"");
+        return Metrics.of(stack).sum("refund_calls_rejected_total{why=\"already_sent\"");
     }
 
     /** Two refunds for each moment. Somebody has just cancelled the second one's workflow. */

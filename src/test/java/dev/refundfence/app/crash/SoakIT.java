@@ -35,7 +35,7 @@ class SoakIT {
     private static final Duration SLOWLY = Duration.ofMillis(700);
     private static final double REQUESTS_PER_SECOND = 50;
 
-    /** Leaves room for a lease, an admission and a backoff. A look-up that is scheduled five minutes ahead would exceed this limit. */
+    /** Leaves room for a lease, an admission and a backoff. A lookup that is scheduled five minutes ahead would exceed this limit. */
     private static final Duration LONGEST_END = Duration.ofMinutes(3);
 
     private static final Set<String> SLOW =
@@ -98,7 +98,7 @@ class SoakIT {
 
         ProcessLogs logs = new ProcessLogs(folder);
         assertThat(logs.blockedWrites()).as("writes that came too late").isPositive();
-        assertThat(logs.refusedCalls()).as("calls that came too late").isPositive();
+        assertThat(logs.rejectedCalls()).as("calls that came too late").isPositive();
     }
 
     @Test
@@ -127,16 +127,16 @@ class SoakIT {
                 "refunds %d, kills %d, longest time from one to the next %d s, states %s%n",
                 run.accepted(), run.kills(), run.longestPause().toSeconds(), shop.states());
         System.out.printf(
-                "takeovers %d, late receipts %d, blocked writes %d, refused calls %d, seconds to quiet %d%n",
+                "takeovers %d, late receipts %d, blocked writes %d, rejected calls %d, seconds to quiet %d%n",
                 shop.takeovers(),
-                shop.lateReplies(),
+                shop.lateResponses(),
                 logs.blockedWrites(),
-                logs.refusedCalls(),
+                logs.rejectedCalls(),
                 run.toQuiet().toSeconds());
         assertThat(Invariants.of(stack, REQUESTS_PER_SECOND).violations(System.out))
                 .isEmpty();
         assertThat(run.toQuiet()).isLessThan(LONGEST_END);
-        assertThat(shop.takeovers() + shop.lateReplies() + logs.blockedWrites() + logs.refusedCalls())
+        assertThat(shop.takeovers() + shop.lateResponses() + logs.blockedWrites() + logs.rejectedCalls())
                 .as("a run in which no fence was needed proves nothing")
                 .isPositive();
     }

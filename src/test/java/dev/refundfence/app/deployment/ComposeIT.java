@@ -124,8 +124,8 @@ class ComposeIT {
     }
 
     @Test
-    void test_payment_prints_why_a_refund_is_refused() throws Exception {
-        assertThat(SHELL.runRefused("deploy/test-payment too-much 10001"))
+    void test_payment_prints_why_a_refund_is_rejected() throws Exception {
+        assertThat(SHELL.runRejected("deploy/test-payment too-much 10001"))
                 .contains("POST /v1/refunds", "exceeds_refundable");
     }
 

@@ -61,7 +61,7 @@ class PackagedJarIT {
             assertThat(operators
                             .propose(StackCaller.NAME, "lost", "send_again", "")
                             .brief())
-                    .isEqualTo("409 key_too_old");
+                    .isEqualTo("409 provider_key_expired");
             String refundId = PAPER.refundsOf("lost").getFirst().path("id").asString();
             operators.approve(
                     operators.propose(

@@ -135,7 +135,7 @@ class ProductionIT {
     private static String askInTurn(String key) {
         return Stream.generate(() -> client.refund(key, "busy", 100).brief())
                 .limit(10)
-                .filter(answer -> !answer.equals("429 too_many_at_once"))
+                .filter(answer -> !answer.equals("429 too_many_concurrent_requests"))
                 .findFirst()
                 .orElseThrow();
     }
@@ -238,7 +238,7 @@ class ProductionIT {
                 .startsWith("HTTP/1.1 400");
         assertThat(send(token("cli"), "/settlements/ledger", "text/csv", "nothing")
                         .brief())
-                .isEqualTo("422 file_refused");
+                .isEqualTo("422 file_invalid");
 
         assertThat(RestClient.create()
                         .get()
@@ -266,9 +266,9 @@ class ProductionIT {
         String approval = ask("ann", "own");
         String page = "/desk/approval?caller=" + CALLER + "&key=own";
 
-        assertThat(approve(token("ann-admin"), approval).brief()).isEqualTo("403 own_resolution");
+        assertThat(approve(token("ann-admin"), approval).brief()).isEqualTo("403 self_approval");
         String password = RawRequest.password(STACK.operators().first()).replace("Authorization: ", "");
-        assertThat(approve(password, approval).brief()).isEqualTo("403 own_resolution");
+        assertThat(approve(password, approval).brief()).isEqualTo("403 self_approval");
         try (DeskBrowser ann = signOn("ann-admin", page);
                 DeskBrowser bob = signOn("bob", page)) {
             assertThat(ann.text()).contains("You asked for this refund, so another person must approve it.");
@@ -318,7 +318,7 @@ class ProductionIT {
     }
 
     @Test
-    void token_is_refused_unless_it_is_ours_recent_and_names_a_person() throws JOSEException {
+    void token_is_rejected_unless_it_is_ours_recent_and_names_a_person() throws JOSEException {
         issuer.accounts.put("tom", new Account("tom@shop.example", BOTH));
         List<Consumer<JwtClaimsSet.Builder>> faults = List.of(
                 claims -> claims.audience(List.of(AuthorizationServer.CLIENT)),

@@ -11,7 +11,7 @@ import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.settlement.DifferenceKind;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
@@ -30,7 +30,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,18 +108,18 @@ class BundlesTest {
         assertHasMessages(Dispute.Status.values(), "dispute.");
         assertHasMessages(DifferenceKind.values(), "difference.", "explanation.");
         assertHasMessages(OperatorActions.Kind.values(), "action.");
-        assertHasMessages(StandstillCause.values(), "standstill.", "standstill_step.");
+        assertHasMessages(StallCause.values(), "stall.", "stall_step.");
         assertHasMessages(RecoveryCause.values(), "recovery_cause.");
         assertHasMessages(BatchPauseReason.values(), "batch_step.");
-        assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
+        assertHasMessages(allBut(Batches.RejectionReason.APPROVAL_REQUIRED), "obstacle.");
         assertHasMessages(
                 allBut(
-                        RefusalCode.IDEMPOTENCY_KEY_INVALID,
-                        RefusalCode.SIGNATURE_MISSING,
-                        RefusalCode.SIGNATURE_INVALID,
-                        RefusalCode.BALANCE_CHANGED,
-                        RefusalCode.EXCEEDS_REFUNDABLE,
-                        RefusalCode.OPERATION_KEY_CANCELLED),
+                        RejectionCode.IDEMPOTENCY_KEY_INVALID,
+                        RejectionCode.SIGNATURE_MISSING,
+                        RejectionCode.SIGNATURE_INVALID,
+                        RejectionCode.BALANCE_CHANGED,
+                        RejectionCode.EXCEEDS_REFUNDABLE,
+                        RejectionCode.OPERATION_KEY_CANCELLED),
                 "rejection.");
         assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineWarning.values(), "warning.", "warning_advice.");

@@ -3,7 +3,7 @@ package dev.refundfence.app.desk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.desk.Visitor.Reply;
+import dev.refundfence.app.desk.Visitor.Response;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -12,8 +12,8 @@ import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -167,23 +167,24 @@ class CallerAccessTest {
         Outcome outside = Outcome.of(outsider, request);
         Outcome inside = Outcome.of(insider, request);
 
-        assertThat(outside.reply().status()).isLessThan(500);
+        assertThat(outside.response().status()).isLessThan(500);
         assertThat(outside.hasActed()).as("the outsider has acted").isFalse();
         assertThat(outside.revealed()).isEmpty();
         // Otherwise this request would pass without any limit.
         assertThat(inside.hasActed()
                         || !inside.revealed().isEmpty()
                         || (outside.isLimited() && !inside.isLimited())
-                        || (outside.reply().status() == 404 && inside.reply().status() == 200)
+                        || (outside.response().status() == 404
+                                && inside.response().status() == 200)
                         || template.contains("caller=outlet&caller=shop"))
                 .as("%s differs from %s", inside, outside)
                 .isTrue();
     }
 
     @Test
-    void every_other_route_is_refused() {
+    void every_other_route_is_rejected() {
         var routes = desk.context.getBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
-        Set<String> refused = new TreeSet<>();
+        Set<String> rejected = new TreeSet<>();
         routes.getHandlerMethods()
                 .keySet()
                 .forEach(route -> route.getPatternValues().stream()
@@ -191,11 +192,11 @@ class CallerAccessTest {
                         .map(path -> path.replace("**", "none"))
                         .forEach(path -> route.getMethodsCondition()
                                 .getMethods()
-                                .forEach(method -> refused.add(method + " " + path))));
-        refused.removeAll(HARMLESS);
-        refused.removeIf(route -> requests()
+                                .forEach(method -> rejected.add(method + " " + path))));
+        rejected.removeAll(HARMLESS);
+        rejected.removeIf(route -> requests()
                 .anyMatch(request -> request.matches(route.replaceAll("\\{[^}]+}", "[^/ ?]+") + "([ ?].*)?")));
-        refused.addAll(List.of(
+        rejected.addAll(List.of(
                 "GET /desk/many?cause=orphans",
                 "GET /desk/many?cause=events",
                 "GET /desk/many?cause%5B%5D=events",
@@ -203,8 +204,8 @@ class CallerAccessTest {
                 "POST /desk/many/clear/orphans",
                 "POST /desk/many/clear/events"));
 
-        assertThat(refused).contains("GET /desk/audit.csv", "PUT /operator/v1/providers/{provider}");
-        assertThat(refused)
+        assertThat(rejected).contains("GET /desk/audit.csv", "PUT /operator/v1/providers/{provider}");
+        assertThat(rejected)
                 .allSatisfy(route -> assertThat(send(insider, route.replaceAll("\\{[^}]+}", "1"))
                                 .body())
                         .as(route)
@@ -225,13 +226,13 @@ class CallerAccessTest {
         assertThat(outsider.get("/operator/v1/api-docs").status()).isEqualTo(200);
     }
 
-    private static Reply send(Visitor visitor, String request) {
+    private static Response send(Visitor visitor, String request) {
         String[] parts = (request + " ").split(" ", 3);
         String body = parts[2].strip();
         if (parts[1].matches("/desk/find(\\?.*)?")) {
             // A search leads on to its results, or to its only match.
-            Reply reply = parts[0].equals("GET") ? visitor.get(parts[1]) : visitor.post(parts[1], body);
-            return reply.location().isEmpty() ? reply : send(visitor, "GET " + reply.location());
+            Response response = parts[0].equals("GET") ? visitor.get(parts[1]) : visitor.post(parts[1], body);
+            return response.location().isEmpty() ? response : send(visitor, "GET " + response.location());
         }
         if (parts[0].equals("GET")) {
             return visitor.get(parts[1]);
@@ -241,20 +242,20 @@ class CallerAccessTest {
                 : visitor.send(parts[0], parts[1], "application/json", body);
     }
 
-    /** {@code revealed}: what the reply says of {@code shop}, beyond what the request has said. */
-    private record Outcome(Reply reply, boolean hasActed, Set<String> revealed) {
+    /** {@code revealed}: what the response says of {@code shop}, beyond what the request has said. */
+    private record Outcome(Response response, boolean hasActed, Set<String> revealed) {
 
         private static final Pattern OF_SHOP = Pattern.compile("(?:pay|refund|asked)-\\d+|€15\\.00");
 
         static Outcome of(Visitor visitor, String request) {
             long before = actions();
-            Reply reply = send(visitor, request);
-            Set<String> revealed = OF_SHOP.matcher(reply.body())
+            Response response = send(visitor, request);
+            Set<String> revealed = OF_SHOP.matcher(response.body())
                     .results()
                     .map(found -> found.group())
                     .filter(name -> !request.contains(name))
                     .collect(Collectors.toSet());
-            return new Outcome(reply, actions() > before, revealed);
+            return new Outcome(response, actions() > before, revealed);
         }
 
         private static long actions() {
@@ -264,7 +265,7 @@ class CallerAccessTest {
         }
 
         boolean isLimited() {
-            return reply.status() == 403 && reply.body().contains(LIMITED);
+            return response.status() == 403 && response.body().contains(LIMITED);
         }
     }
 
@@ -308,7 +309,7 @@ class CallerAccessTest {
                 case "unhandled" -> {
                     String id = upload("state = 'finished', ended_at = UTC_TIMESTAMP(6), unhandled_lines = 1");
                     store.rows.execute(
-                            "INSERT INTO batch_verdicts (batch_id, line, verdict) VALUES (" + id + ", 1, 'refused')");
+                            "INSERT INTO batch_verdicts (batch_id, line, verdict) VALUES (" + id + ", 1, 'rejected')");
                     yield id;
                 }
                 case "paused" ->
@@ -327,7 +328,7 @@ class CallerAccessTest {
                 }
                 case "rejected" -> {
                     var rejected = new RefundKey(StoreFixture.SHOP, new OperationKey("return-" + review));
-                    var why = new AcceptAnswer.Refused(RefusalCode.PAYMENT_UNKNOWN, "payment_id: register it first");
+                    var why = new IntakeResult.Rejected(RejectionCode.PAYMENT_UNKNOWN, "payment_id: register it first");
                     new RejectedRequests(store.transactions).record(rejected, payment, 1_500L, "EUR", why);
                     yield rejected.operationKey().value();
                 }

@@ -148,10 +148,10 @@ class DeskDayIT {
                 "It was paid",
                 "Save");
         keys.subList(0, 5)
-                .forEach(key -> scene.refusedForNow(
+                .forEach(key -> scene.rejectedForNow(
                         key, new Money(1990 + Math.floorMod(key.hashCode() * 31, 170) * 100L, "EUR")));
         takePictures();
-        keys.subList(5, 40).forEach(key -> scene.refusedForNow(key, AMOUNT));
+        keys.subList(5, 40).forEach(key -> scene.rejectedForNow(key, AMOUNT));
 
         ann.open("/desk").follow("Amount").show(2560, ColorScheme.LIGHT);
         assertThat(ann.page.locator("main").boundingBox().width)

@@ -2,7 +2,7 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
-import dev.refundfence.app.metrics.StandstillMonitor;
+import dev.refundfence.app.metrics.StallMonitor;
 import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
@@ -35,7 +35,7 @@ import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
-import dev.refundfence.engine.report.Standstills;
+import dev.refundfence.engine.report.Stalls;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
@@ -136,10 +136,10 @@ public final class DeskFixture implements AutoCloseable {
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
         beans.registerBean(
-                "standstillMonitor",
-                StandstillMonitor.class,
-                () -> new StandstillMonitor(
-                        new Standstills(transactions, StoreFixture::account, () -> null), new SimpleMeterRegistry()));
+                "stallMonitor",
+                StallMonitor.class,
+                () -> new StallMonitor(
+                        new Stalls(transactions, StoreFixture::account, () -> null), new SimpleMeterRegistry()));
         beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
         beans.registerBean(
                 RequestPools.class,

@@ -159,7 +159,7 @@ class DeskIT {
 
     @Test
     void many_are_decided_together_and_one_that_changed_is_left_alone() {
-        List.of("desk-many-1", "desk-many-2").forEach(key -> scene.refusedForNow(key, AMOUNT));
+        List.of("desk-many-1", "desk-many-2").forEach(key -> scene.rejectedForNow(key, AMOUNT));
         bob.open("/desk")
                 .follow("Decide together for “Needs a fix and a resend")
                 .follow("none")
@@ -186,7 +186,7 @@ class DeskIT {
     @Test
     void a_resend_is_not_approved_in_passing_if_its_payment_has_an_equal_refund() {
         scene.refunded("desk-first", AMOUNT, "damaged");
-        scene.stripe.refuseNext(DeskScene.atStripe("desk-first"), "\"code\":\"balance_insufficient\"");
+        scene.stripe.rejectNext(DeskScene.atStripe("desk-first"), "\"code\":\"balance_insufficient\"");
         scene.shop.refunds().request(new NewRefund("desk-second", "pay-desk-first", new Money(1500, "EUR")));
         scene.shop.awaitState("desk-second", "manual_review");
 
@@ -331,7 +331,7 @@ class DeskIT {
     }
 
     @Test
-    void a_viewer_sees_no_button_and_a_forged_form_is_refused() {
+    void a_viewer_sees_no_button_and_a_forged_form_is_rejected() {
         scene.lowBalance("desk-viewed", AMOUNT);
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
             viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));

@@ -89,7 +89,7 @@ class DeskScaleIT {
         stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
         administrator = stack.database().connectAsAdministrator();
         administrator.setCatalog(stack.applicationSchema().url().replaceAll(".*/|\\?.*", ""));
-        // On a busy machine a batch takes longer than the usual time-out.
+        // On a busy machine a batch takes longer than the usual timeout.
         administrator.setNetworkTimeout(Runnable::run, 0);
         sql = administrator.createStatement();
         logIn();

@@ -70,7 +70,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @CsvSource({"'1,500', ''", "1.500, ''", "0.00, ''", "-1, ''", "1e3, ''", "'', ''", "1.5, JPY", "15, EURO"})
-    void an_unclear_amount_is_refused(String amount, String currency) {
+    void an_unclear_amount_is_rejected(String amount, String currency) {
         assertThatThrownBy(() -> paid(amount, currency)).isInstanceOf(ProblemException.class);
     }
 

@@ -57,15 +57,15 @@ class LanguageTest {
     }
 
     @Test
-    void a_refusal_is_told_in_chinese_and_the_stores_detail_is_marked_as_english() {
+    void a_rejection_is_told_in_chinese_and_the_stores_detail_is_marked_as_english() {
         DeskClient ann = new DeskClient(desk.address, "ann", "zh-TW");
         DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 
         assertThat(form.decide("/desk/decide", "").text()).contains("沒有儲存。請選擇處理方式。");
-        DeskClient.Page refused =
+        DeskClient.Page rejected =
                 form.send("/desk/decide", "resolution", "paid_another_way", "evidence", "", "reason", "checked");
-        assertThat(refused.text()).contains("沒有儲存。請填寫佐證。");
-        assertThat(refused.select("span[lang=en]").eachText()).contains("Evidence must not be empty.");
+        assertThat(rejected.text()).contains("沒有儲存。請填寫佐證。");
+        assertThat(rejected.select("span[lang=en]").eachText()).contains("Evidence must not be empty.");
         assertThat(form.decide("/desk/decide", "paid_another_way").text()).contains("您的決定已儲存");
         assertThat(ann.open("/desk/nowhere").text()).contains("找不到", "工作台沒有這個網址的頁面");
     }

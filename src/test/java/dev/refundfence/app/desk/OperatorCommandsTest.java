@@ -67,7 +67,7 @@ class OperatorCommandsTest {
                         by -> by.approvalOfProposal("bob", proposed(by)).get()),
                 new Command(
                         "own proposal",
-                        "own_resolution",
+                        "self_approval",
                         by -> by.approvalOfProposal("ann", proposed(by)).get()),
                 new Command(
                         "wrong role",
@@ -84,7 +84,7 @@ class OperatorCommandsTest {
                 new Command(
                         "transfer under an open dispute", "payment_disputed", by -> transfer(by, Dispute.Status.OPEN)),
                 new Command("transfer after a lost dispute", "may_be_paid", by -> transfer(by, Dispute.Status.LOST)),
-                new Command("nothing moved while an outflow counts", "outflow_counts", by -> {
+                new Command("nothing moved while an outflow counts", "payout_recorded", by -> {
                     var fence = store.sending();
                     store.answered(fence, NextAction.SEND, new ProviderOutcome.Pending("pr-" + fence.jobId(), "slow"));
                     return by.decision("ann", store.toReview(fence).jobId(), NOTHING_MOVED)
@@ -119,9 +119,9 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void the_form_for_many_refuses_a_resolution_that_rests_on_facts_of_its_own() {
+    void the_form_for_many_rejects_a_resolution_that_rests_on_facts_of_its_own() {
         assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get())
-                .isEqualTo("not_in_bulk");
+                .isEqualTo("bulk_not_supported");
     }
 
     /** Within the limit for acting alone. */
@@ -288,13 +288,13 @@ class OperatorCommandsTest {
                     "Your role does not allow this", "role_missing",
                     "look again: the effect of proposal", "review_changed"));
             List.of(
-                            "own_resolution",
+                            "self_approval",
                             "review_changed",
-                            "not_in_bulk",
+                            "bulk_not_supported",
                             "payment_disputed",
                             "may_be_paid",
-                            "outflow_counts")
-                    .forEach(code -> codes.put(message("refusal." + code), code));
+                            "payout_recorded")
+                    .forEach(code -> codes.put(message("rejection." + code), code));
             String text = page.text();
             return codes.keySet().stream()
                     .filter(text::contains)

@@ -112,7 +112,7 @@ class RecoveryPagesTest {
         long refund = desk.store.inReview(desk.store.payment()).jobId();
         setState("cause = 'operator'");
 
-        Visitor.Reply reply = new Visitor(desk)
+        Visitor.Response response = new Visitor(desk)
                 .logIn("ann")
                 .post(
                         "/desk/many/decide",
@@ -126,8 +126,8 @@ class RecoveryPagesTest {
                                         desk.key(refund).operationKey().value(),
                                         desk.store.standing(refund).version()));
 
-        assertThat(reply.status()).isEqualTo(503);
-        assertThat(reply.body()).contains("This change was not saved", "ended recovery mode");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body()).contains("This change was not saved", "ended recovery mode");
         assertThat(desk.store.rows.job(refund).getState()).isEqualTo(RefundState.MANUAL_REVIEW);
     }
 
@@ -139,10 +139,10 @@ class RecoveryPagesTest {
         setState("cause = 'operator'");
         Visitor ann = new Visitor(desk).logIn("ann");
 
-        Visitor.Reply reply = ann.post("/desk/batch/line/withdraw", "id=" + batch + "&line=1&reason=voucher");
+        Visitor.Response response = ann.post("/desk/batch/line/withdraw", "id=" + batch + "&line=1&reason=voucher");
 
-        assertThat(reply.status()).isEqualTo(503);
-        assertThat(reply.body()).contains("This change was not saved");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body()).contains("This change was not saved");
         assertThat(ann.get("/desk/batch/line?id=" + batch + "&line=1").body()).contains("Waiting in a batch");
     }
 

@@ -24,7 +24,7 @@ public final class Visitor {
     private final String address;
 
     /** {@code location}: empty unless it is a redirect. {@code body}: with HTML's entities resolved. */
-    public record Reply(int status, String location, String body) {}
+    public record Response(int status, String location, String body) {}
 
     public Visitor(DeskFixture desk) {
         address = desk.address;
@@ -35,12 +35,12 @@ public final class Visitor {
         return this;
     }
 
-    public Reply get(String path) {
+    public Response get(String path) {
         return send("GET", path, "text/plain", "");
     }
 
     /** Sends a form with a valid CSRF token. */
-    public Reply post(String path, String form) {
+    public Response post(String path, String form) {
         return send("POST", path, "application/x-www-form-urlencoded", form + "&_csrf=" + csrfToken());
     }
 
@@ -50,7 +50,7 @@ public final class Visitor {
                 .val();
     }
 
-    Reply send(String method, String path, String type, String body) {
+    Response send(String method, String path, String type, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .header("Content-Type", type)
@@ -64,7 +64,7 @@ public final class Visitor {
                 String[] cookie = header.split("[=;]", 3);
                 cookies.compute(cookie[0], (name, old) -> cookie[1].isEmpty() ? null : cookie[1]);
             }
-            return new Reply(
+            return new Response(
                     response.statusCode(),
                     response.headers().firstValue("Location").orElse("").replace(address, ""),
                     HtmlUtils.htmlUnescape(response.body()));

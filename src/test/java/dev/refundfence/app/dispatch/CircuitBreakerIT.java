@@ -2,9 +2,9 @@ package dev.refundfence.app.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Purchase;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.UnansweredSends;
@@ -40,13 +40,13 @@ class CircuitBreakerIT {
                 .getFirst()
                 .await("an open breaker", () -> controls.get("mollie").breakerOpenedAt() != null);
         setAtMollie("breaker_probe_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
-        // Their look-ups go on, and show that the dispatcher has seen the open breaker.
+        // Their lookups go on, and show that the dispatcher has seen the open breaker.
         unanswered.forEach(
                 purchase -> assertThat(purchase.awaitDecision("refund")).isEqualTo("succeeded"));
 
         later.forEach(purchase -> purchase.ask("refund", 3_000));
 
-        assertThat(RefusalScene.desk().open("/desk/providers").text()).contains(NOTICE, "Waiting for an answer");
+        assertThat(DeclineFixture.desk().open("/desk/providers").text()).contains(NOTICE, "Waiting for an answer");
         assertThat(later)
                 .allSatisfy(purchase -> assertThat(purchase.attempts("refund")).isEmpty());
 
@@ -54,10 +54,11 @@ class CircuitBreakerIT {
 
         later.forEach(purchase -> assertThat(purchase.awaitDecision("refund")).isEqualTo("succeeded"));
         Stream.concat(unanswered.stream(), later.stream()).forEach(purchase -> purchase.assertPaidOnce(3_000));
-        assertThat(RefusalScene.desk().open("/desk/providers").text()).doesNotContain(NOTICE);
+        assertThat(DeclineFixture.desk().open("/desk/providers").text()).doesNotContain(NOTICE);
 
         setAtMollie("slowed_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
-        assertThat(RefusalScene.desk().open("/desk/providers").text()).contains("at most 0.25 a second instead of 100");
+        assertThat(DeclineFixture.desk().open("/desk/providers").text())
+                .contains("at most 0.25 a second instead of 100");
     }
 
     private static List<Purchase> purchases(int count) {

@@ -1,13 +1,13 @@
 package dev.refundfence.app.dispatch;
 
-import static dev.refundfence.app.support.RefusalScene.CALLER;
+import static dev.refundfence.app.support.DeclineFixture.CALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import java.util.List;
@@ -35,22 +35,22 @@ class LowBalanceIT {
 
     @BeforeAll
     static void logIn() {
-        desk = RefusalScene.desk();
+        desk = DeclineFixture.desk();
     }
 
     @Test
     void the_rest_of_a_mass_refund_at_adyen_waits_and_one_action_sends_it() throws InterruptedException {
-        List<RefusalScene> tickets = IntStream.rangeClosed(1, 8)
-                .mapToObj(number -> RefusalScene.at(SHOP, "adyen", "ticket-" + number, 4_500))
+        List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
+                .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();
-        List<RefusalScene> rest = tickets.subList(3, 8);
+        List<DeclineFixture> rest = tickets.subList(3, 8);
         rest.forEach(ticket -> ticket.fake().simulateLowBalance(ticket.id()));
-        tickets.forEach(RefusalScene::ask);
-        for (RefusalScene ticket : tickets) {
+        tickets.forEach(DeclineFixture::ask);
+        for (DeclineFixture ticket : tickets) {
             ticket.deliverEvent(1);
         }
 
-        assertThat(rest).extracting(RefusalScene::awaitDecision).containsOnly(WAITS);
+        assertThat(rest).extracting(DeclineFixture::awaitDecision).containsOnly(WAITS);
         assertThat(desk.open("/desk").text()).contains("Our balance at Adyen is too low", "5 refunds wait for €225.00");
         assertThat(OPERATORS.get("/low-balances").body().required("items"))
                 .extracting(low -> Stream.of("provider", "currency", "refunds", "missing_minor")
@@ -66,13 +66,13 @@ class LowBalanceIT {
                         .text())
                 .contains("The refunds that wait at Adyen are being sent");
 
-        for (RefusalScene ticket : rest) {
-            // Adyen repeats its refusal of the first refund while the second is under way.
+        for (DeclineFixture ticket : rest) {
+            // Adyen repeats its rejection of the first refund while the second is under way.
             SHOP.await("a second refund", ticket.name(), () -> ticket.events().size() == 2);
             ticket.deliver(ticket.events().getFirst().replaceFirst("\"eventDate\":\"2", "\"eventDate\":\"3"));
             ticket.deliverEvent(2);
         }
-        for (RefusalScene ticket : tickets) {
+        for (DeclineFixture ticket : tickets) {
             SHOP.awaitState(ticket.name(), "succeeded");
             assertThat(ticket.moved()).containsExactly(4_500L);
         }
@@ -84,7 +84,7 @@ class LowBalanceIT {
 
     @Test
     void a_refund_that_mollie_has_queued_is_shown_as_waiting_for_our_money_and_needs_no_action() {
-        RefusalScene scene = unfunded("mollie", "queued", 5_000);
+        DeclineFixture scene = unfunded("mollie", "queued", 5_000);
         SHOP.awaitAttempt(scene.name(), "reconcile pending");
         scene.age("5 DAY");
 
@@ -99,34 +99,34 @@ class LowBalanceIT {
     }
 
     @Test
-    void one_action_sends_what_stripe_has_refused_or_failed_and_not_what_it_has_queued() {
-        RefusalScene refused = unfunded("stripe", "refused", 1_000);
-        RefusalScene failed = acceptedByStripe("failed");
-        RefusalScene queued = acceptedByStripe("pending");
+    void one_action_sends_what_stripe_has_rejected_or_failed_and_not_what_it_has_queued() {
+        DeclineFixture rejected = unfunded("stripe", "rejected", 1_000);
+        DeclineFixture failed = acceptedByStripe("failed");
+        DeclineFixture queued = acceptedByStripe("pending");
 
-        assertThat(List.of(refused, failed))
-                .extracting(RefusalScene::awaitDecision)
+        assertThat(List.of(rejected, failed))
+                .extracting(DeclineFixture::awaitDecision)
                 .containsOnly(WAITS);
         SHOP.awaitAttempt(queued.name(), "reconcile pending");
         assertThat(queued.page(desk)).contains(FOR_SUPPORT);
 
-        refused.fake().topUp(refused.id());
+        rejected.fake().topUp(rejected.id());
         failed.fake().setInitialStatus(failed.id(), "succeeded");
         toppedUp("stripe");
-        SHOP.awaitState(refused.name(), "succeeded");
+        SHOP.awaitState(rejected.name(), "succeeded");
         SHOP.awaitState(failed.name(), "succeeded");
         queued.fake().setStatusOfAllRefunds(queued.id(), "succeeded");
         SHOP.awaitState(queued.name(), "succeeded");
 
-        assertThat(List.of(refused, failed, queued))
-                .extracting(RefusalScene::moved)
+        assertThat(List.of(rejected, failed, queued))
+                .extracting(DeclineFixture::moved)
                 .containsOnly(List.of(1_000L));
         assertThat(SHOP.attempts(queued.name())).containsOnlyOnce("send pending");
     }
 
     @Test
-    void the_same_action_sends_what_paypal_has_refused() {
-        RefusalScene scene = unfunded("paypal", "at-paypal", 3_000);
+    void the_same_action_sends_what_paypal_has_rejected() {
+        DeclineFixture scene = unfunded("paypal", "at-paypal", 3_000);
         assertThat(scene.awaitDecision()).isEqualTo(WAITS);
 
         scene.fake().topUp(scene.id());
@@ -136,15 +136,15 @@ class LowBalanceIT {
         assertThat(scene.moved()).containsExactly(3_000L);
     }
 
-    private static RefusalScene unfunded(String provider, String name, long minor) {
-        RefusalScene scene = RefusalScene.at(SHOP, provider, name, minor);
+    private static DeclineFixture unfunded(String provider, String name, long minor) {
+        DeclineFixture scene = DeclineFixture.at(SHOP, provider, name, minor);
         scene.fake().simulateLowBalance(scene.id());
         scene.ask();
         return scene;
     }
 
-    private static RefusalScene acceptedByStripe(String status) {
-        RefusalScene scene = RefusalScene.at(SHOP, "stripe", "stripe-" + status, 1_000);
+    private static DeclineFixture acceptedByStripe(String status) {
+        DeclineFixture scene = DeclineFixture.at(SHOP, "stripe", "stripe-" + status, 1_000);
         SharedStack.STRIPE.setInitialStatus(scene.id(), status);
         SharedStack.STRIPE.setRefundReason(scene.id(), "insufficient_funds");
         scene.ask();

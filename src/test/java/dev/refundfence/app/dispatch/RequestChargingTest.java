@@ -56,7 +56,7 @@ class RequestChargingTest {
 
     @ParameterizedTest
     @CsvSource({"stripe, true", "stripe, false", "mollie, true"})
-    void refusal_of_any_request_for_the_rate_limit_is_stored_for_all_instances(String type, boolean refused)
+    void rejection_of_any_request_for_the_rate_limit_is_stored_for_all_instances(String type, boolean rejected)
             throws IOException {
         try (FakeProvider fake = FakeProvider.start(type)) {
             // Named ledger, which is the scene's provider.
@@ -73,7 +73,7 @@ class RequestChargingTest {
             RefundsProperties properties = new Binder(new MapConfigurationPropertySource(settings))
                     .bind("refunds", RefundsProperties.class)
                     .get();
-            fake.refuseAsTooMany(request -> refused);
+            fake.rejectAsTooMany(request -> rejected);
 
             new ProcessingConfiguration()
                     .providers(properties, scene.balances, new ProviderCallObserver(ObservationRegistry.NOOP))
@@ -87,7 +87,7 @@ class RequestChargingTest {
                             .sql("SELECT COUNT(slowed_until) = 1 FROM provider_controls")
                             .query(Boolean.class)
                             .single())
-                    .isEqualTo(refused);
+                    .isEqualTo(rejected);
         }
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One application process with two providers, one of which never replies. */
+/** One application process with two providers, one of which never responses. */
 @Tag("service")
 @Tag("long")
 @Tag("providers")
@@ -106,7 +106,7 @@ class SilentProviderIT {
                 .map(i -> stripe.paidOrPendingAmounts("pi_silent" + i).size());
     }
 
-    /** Holds each call to the silent provider just before its first byte, where no time-out ends it. */
+    /** Holds each call to the silent provider just before its first byte, where no timeout ends it. */
     private String silence(PausePointServer.Arrival arrival) throws InterruptedException {
         if (arrival.refund().contains("/silent-") && arrival.point().equals("BEFORE_REQUEST")) {
             hanging.countDown();

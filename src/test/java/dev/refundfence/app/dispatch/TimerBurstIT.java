@@ -130,7 +130,7 @@ class TimerBurstIT {
                 .as("the end of the setup; raise burst.start-millis")
                 .isBefore(due);
         report("all runs sleep, for another " + seconds(Duration.between(Instant.now(), due)) + " s");
-        stripe.observeRequestsAndReplies((request, reply) -> {
+        stripe.observeRequestsAndResponses((request, response) -> {
             requestsAtStripe.add(Instant.now());
             requestsByKind.merge(
                     request.method() + " " + request.path().replaceAll("/(re|pi)_.*", "/ID"), 1, Integer::sum);

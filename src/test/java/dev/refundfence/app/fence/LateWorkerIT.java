@@ -18,12 +18,12 @@ import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.services.StackCaller;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -64,29 +64,29 @@ class LateWorkerIT {
     private record Held(String name, RefundKey key, Fence fence) {}
 
     @Test
-    void a_worker_that_stalls_after_its_send_cannot_write_and_its_reply_is_kept_as_evidence() {
+    void a_worker_that_stalls_after_its_send_cannot_write_and_its_response_is_kept_as_evidence() {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
-        var begun = (BeginAnswer.Begun) readPayment(held).get();
-        ProviderGateway.ProviderResult reply = ledger.send(begun.send());
+        var begun = (BeginCallResult.Begun) readPayment(held).get();
+        ProviderGateway.ProviderResult response = ledger.send(begun.send());
 
         forceTakeoverAndAwaitSuccess(held);
-        var result = new CallResult(held.key(), held.fence(), NextAction.SEND, reply.outcome(), reply.reply());
+        var result = new CallResult(held.key(), held.fence(), NextAction.SEND, response.outcome(), response.response());
 
         assertThat(calls.store(result)).isEqualTo(FencedCalls.StoreOutcome.LATE);
-        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
+        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
 
     @Test
     void a_worker_that_stalls_before_its_send_may_not_send() {
         Held held = claimed();
-        Supplier<BeginAnswer> beginSend = readPayment(held);
+        Supplier<BeginCallResult> beginSend = readPayment(held);
 
         forceTakeoverAndAwaitSuccess(held);
 
-        assertThat(beginSend.get()).isInstanceOf(BeginAnswer.Superseded.class);
-        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
+        assertThat(beginSend.get()).isInstanceOf(BeginCallResult.Superseded.class);
+        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
 
@@ -100,7 +100,7 @@ class LateWorkerIT {
     }
 
     /** Reads the payment at the ledger, as before every send. Returns the worker's next step, which begins the send. */
-    private Supplier<BeginAnswer> readPayment(Held held) {
+    private Supplier<BeginCallResult> readPayment(Held held) {
         ProviderGateway ledger = providers.get("ledger");
         FencedCalls.PreparedRead prepared = calls.prepareRead(held.fence());
         PaymentRead read = ledger.readPayment(prepared.query()).read();

@@ -45,7 +45,7 @@ class LyingLedgerIT {
     void read_stops_the_resend_of_a_hidden_refund() {
         String key = "hidden";
         asked(key, "webhook_never", "answer_500 times=1", "hide");
-        shop.await("the stop", key, () -> shop.refusedCalls(key).contains("send refunds_unexplained"));
+        shop.await("the stop", key, () -> shop.rejectedCalls(key).contains("send refunds_unexplained"));
 
         shop.ledger().clearFaults();
 
@@ -55,8 +55,8 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_refund_that_a_webhook_told_of_is_not_sent_again_while_look_ups_do_not_show_it() {
-        asked("told", "webhook_first", "cut_reply times=1", "hide");
+    void a_refund_that_a_webhook_told_of_is_not_sent_again_while_lookups_do_not_show_it() {
+        asked("told", "webhook_first", "cut_response times=1", "hide");
         shop.awaitAttempt("told", "reconcile not_found");
 
         shop.ledger().clearFaults();
@@ -69,7 +69,7 @@ class LyingLedgerIT {
 
     @Test
     void a_refund_that_is_never_shown_and_whose_key_is_forgotten_goes_to_a_person_where_a_webhook_told_of_it() {
-        asked("never-shown", "webhook_first", "cut_reply times=1", "hide", "forget_key");
+        asked("never-shown", "webhook_first", "cut_response times=1", "hide", "forget_key");
         shop.awaitAttempt("never-shown", "reconcile not_found");
 
         shop.backdateSends("never-shown", "2 DAY");
@@ -79,8 +79,8 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_look_up_that_was_one_too_many_says_nothing_about_the_send_before_it() {
-        asked("asked-much", "webhook_never", "cut_reply times=1", "answer_429 on=look_up times=1");
+    void a_lookup_that_was_one_too_many_says_nothing_about_the_send_before_it() {
+        asked("asked-much", "webhook_never", "cut_response times=1", "answer_429 on=lookup times=1");
 
         succeeds("asked-much");
 
@@ -89,8 +89,8 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_reply_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
-        asked("amount", "webhook_never", "wrong_amount by_minor=-500", "wrong_amount on=look_up by_minor=-500");
+    void a_response_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
+        asked("amount", "webhook_never", "wrong_amount by_minor=-500", "wrong_amount on=lookup by_minor=-500");
 
         isReviewed("amount", "amount_mismatch", "REFUND 1 x 1500");
 
@@ -98,8 +98,8 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_look_up_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
-        asked("found-amount", "webhook_never", "cut_reply times=1", "wrong_amount on=look_up by_minor=1");
+    void a_lookup_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
+        asked("found-amount", "webhook_never", "cut_response times=1", "wrong_amount on=lookup by_minor=1");
         shop.awaitAttempt("found-amount", "reconcile mismatch");
 
         // The review waits until the unanswered send can no longer arrive.
@@ -112,8 +112,8 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_key_that_was_forgotten_after_the_reply_was_cut_is_looked_up_before_it_could_be_sent_again() {
-        asked("forgotten", "webhook_never", "cut_reply times=1", "forget_key");
+    void a_key_that_was_forgotten_after_the_response_was_cut_is_looked_up_before_it_could_be_sent_again() {
+        asked("forgotten", "webhook_never", "cut_response times=1", "forget_key");
 
         succeeds("forgotten");
 
@@ -133,8 +133,8 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_pending_refund_whose_reply_was_cut_and_that_fails_has_failed_and_moved_nothing() {
-        asked("pends-cut", "webhook_never", "cut_reply times=1", "pend");
+    void a_pending_refund_whose_response_was_cut_and_that_fails_has_failed_and_moved_nothing() {
+        asked("pends-cut", "webhook_never", "cut_response times=1", "pend");
         shop.awaitAttempt("pends-cut", "reconcile pending");
 
         shop.ledger().changeRefund("pends-cut", "failed");
@@ -144,18 +144,18 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_webhook_that_overtakes_a_cut_reply_and_comes_twice_is_one_piece_of_evidence_before_the_look_up() {
-        asked("twice", "webhook_twice", "webhook_first", "cut_reply times=1");
+    void a_webhook_that_overtakes_a_cut_response_and_comes_twice_is_one_piece_of_evidence_before_the_lookup() {
+        asked("twice", "webhook_twice", "webhook_first", "cut_response times=1");
 
         succeeds("twice");
 
         assertThat(sends("twice")).containsExactly("send unknown");
-        assertOneEventAndThenLookUps("twice");
+        assertOneEventAndThenLookups("twice");
     }
 
     @Test
     void a_webhook_that_comes_when_the_refund_is_closed_changes_nothing() {
-        asked("late", "webhook_held", "cut_reply times=1");
+        asked("late", "webhook_held", "cut_response times=1");
         succeeds("late");
         assertThat(shop.evidence("late")).containsExactly("lookup succeeded");
 
@@ -168,7 +168,7 @@ class LyingLedgerIT {
 
     @Test
     void a_success_that_bounces_is_looked_up_and_opens_the_payments_balance_again() {
-        asked("bounces", "cut_reply times=1");
+        asked("bounces", "cut_response times=1");
         succeeds("bounces");
 
         // The webhook of the success must not arrive after that of the return.
@@ -182,7 +182,7 @@ class LyingLedgerIT {
         assertThat(shop.evidence("bounces")).contains("lookup failed");
         assertThat(shop.differences()).isEmpty();
 
-        // A retry waits while the send that lost its reply may still arrive.
+        // A retry waits while the send that lost its response may still arrive.
         shop.updates
                 .sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL 1 HOUR"
                         + " WHERE job_id = (SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = 'bounces')")
@@ -197,7 +197,7 @@ class LyingLedgerIT {
 
     @Test
     void a_review_ends_without_a_person_once_the_provider_tells_the_requested_amount() {
-        asked("reopened", "webhook_held", "wrong_amount by_minor=1", "wrong_amount on=look_up by_minor=1");
+        asked("reopened", "webhook_held", "wrong_amount by_minor=1", "wrong_amount on=lookup by_minor=1");
         shop.awaitState("reopened", "manual_review");
 
         shop.ledger().clearFaults();
@@ -215,7 +215,7 @@ class LyingLedgerIT {
     }
 
     /** Both the refund's claim and its outflow may look it up. */
-    private static void assertOneEventAndThenLookUps(String key) {
+    private static void assertOneEventAndThenLookups(String key) {
         assertThat(shop.evidence(key))
                 .startsWith("event succeeded", "lookup succeeded")
                 .containsOnlyOnce("event succeeded")

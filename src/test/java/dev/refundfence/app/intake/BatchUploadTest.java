@@ -62,7 +62,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void copy_of_a_signed_upload_is_refused() {
+    void copy_of_a_signed_upload_is_rejected() {
         HttpRequest.Builder request = upload(file);
         IntakeClient.send(request);
 
@@ -73,7 +73,7 @@ class BatchUploadTest {
     void damaged_file_stores_nothing_and_names_its_line() {
         Response cutOff = IntakeClient.send(upload(file + "k,p,5,EUR\n".repeat(600) + "l,p"));
 
-        assertThat(cutOff.brief()).isEqualTo("422 line_damaged");
+        assertThat(cutOff.brief()).isEqualTo("422 line_malformed");
         assertThat(cutOff.text("detail")).contains("line 603");
         assertThat(IntakeClient.send(upload("")).brief()).isEqualTo("422 file_unreadable");
         assertThat(shop.post("/v1/batches?name=" + name, null, file).brief()).isEqualTo("415 media_type_unsupported");

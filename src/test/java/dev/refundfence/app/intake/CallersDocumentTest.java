@@ -35,7 +35,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void every_call_is_in_the_document_with_its_refusals_and_no_other() {
+    void every_call_is_in_the_document_with_its_rejections_and_no_other() {
         List<String> documented = document.path("paths").properties().stream()
                 .flatMap(path -> path.getValue().propertyNames().stream()
                         .map(method -> method.toUpperCase(Locale.ROOT) + " " + path.getKey()))
@@ -78,7 +78,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void every_call_refuses_an_unknown_query_parameter_by_name() {
+    void every_call_rejects_an_unknown_query_parameter_by_name() {
         assertThat(served()).allSatisfy(call -> {
             String[] parts = call.replaceAll("[{}]", "").split(" ");
             Response response = IntakeClient.send(fixture.as(IntakeFixture.SHOP)

@@ -25,7 +25,7 @@ record ChangeOverGuide(Path folder) {
         return run(block("load payments.jsonl")).lines().map(String::strip).toList();
     }
 
-    /** Sends the page's refund request, and returns the reply. */
+    /** Sends the page's refund request, and returns the response. */
     JsonNode repeatRequest() throws IOException, InterruptedException {
         return JsonMapper.shared().readTree(run(block("Idempotency-Key")));
     }

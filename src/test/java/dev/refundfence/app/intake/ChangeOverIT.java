@@ -63,10 +63,10 @@ class ChangeOverIT {
 
         assertThat(guide.load(file)).containsExactly("3 201");
         assertThat(guide.load(file)).containsExactly("3 200");
-        JsonNode reply = guide.repeatRequest();
+        JsonNode response = guide.repeatRequest();
 
-        assertThat(reply.path("state").asString()).isEqualTo("succeeded");
-        assertThat(reply.path("replayed").asBoolean()).isTrue();
+        assertThat(response.path("state").asString()).isEqualTo("succeeded");
+        assertThat(response.path("replayed").asBoolean()).isTrue();
         assertThat(adyen.paidOrPendingAmounts("V4HZ4RBFJGXXGN82")).containsExactly(3_000L);
 
         assertThat(guide.load(List.of(file.get(1).replace("1500", "1600")))).containsExactly("1 422");

@@ -12,7 +12,7 @@ import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -176,7 +176,7 @@ class ErrorMessagesIT {
         var client = new TemporalRefundClient(temporal, URI.create(API.url()), API.caller(), API.secret());
 
         assertThatThrownBy(() -> client.request(new NewRefund("lost", "order-1", new Money(1_500, "EUR"))))
-                .isInstanceOf(NoAnswerException.class)
+                .isInstanceOf(NoResponseException.class)
                 .hasMessageContainingAll("namespace '" + namespace + "'", "refund-fence.temporal.namespace")
                 .hasMessageNotContaining("search attribute");
         assertThat(client.checkNamespace()).get().asString().contains("namespace '" + namespace + "'");

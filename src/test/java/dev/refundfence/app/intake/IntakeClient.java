@@ -48,7 +48,7 @@ public record IntakeClient(String url, String caller, String secret) {
         Response response = request.get();
         for (int again = 0;
                 again < 3
-                        && (response.text("code").equals("too_many_at_once")
+                        && (response.text("code").equals("too_many_concurrent_requests")
                                 || response.text("detail").startsWith("all database connections are in use"));
                 again++) {
             System.out.println("asking again after " + response.raw().body());

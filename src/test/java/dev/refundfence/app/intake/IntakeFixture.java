@@ -22,7 +22,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.ledger.LedgerProvider;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.net.URI;
@@ -53,7 +53,7 @@ final class IntakeFixture implements AutoCloseable {
     private static IntakeFixture shared;
 
     /** Every answer that was counted. */
-    final Queue<AcceptAnswer> counted = new ConcurrentLinkedQueue<>();
+    final Queue<IntakeResult> counted = new ConcurrentLinkedQueue<>();
 
     private final Transactions transactions;
     private volatile boolean losesDatabase;

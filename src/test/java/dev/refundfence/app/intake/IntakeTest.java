@@ -12,8 +12,8 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.provider.ledger.LedgerContract;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
@@ -116,11 +116,11 @@ class IntakeTest {
         assertThat(shop.refund(name, pay, 61).brief()).isEqualTo("422 operation_key_conflict");
         assertThat(shop.refund(name, "pay-nobody-knows", 60).brief()).isEqualTo("422 operation_key_conflict");
         assertThat(shop.refund(name, pay, -1).brief()).isEqualTo("422 operation_key_conflict");
-        assertThat(fixture.counted).hasAtLeastOneElementOfType(AcceptAnswer.Conflict.class);
+        assertThat(fixture.counted).hasAtLeastOneElementOfType(IntakeResult.Conflict.class);
     }
 
     @Test
-    void refusal_by_circumstance_stays_whatever_is_left_by_then() {
+    void rejection_by_circumstance_stays_whatever_is_left_by_then() {
         shop.pay(pay, 100);
         shop.refund(name + "-a", pay, 60);
         assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("422 exceeds_refundable");
@@ -245,7 +245,7 @@ class IntakeTest {
                 "}|,'colour':'red'}|400 body_invalid",
                 "'provider':'ledger',||400 body_invalid",
             })
-    void malformed_payment_is_refused_by_name(String part, String instead, String answer) {
+    void malformed_payment_is_rejected_by_name(String part, String instead, String answer) {
         String body = IntakeClient.paymentBody("w/1", 100)
                 .replace('"', '\'')
                 .replace(part, instead == null ? "" : instead)
@@ -344,7 +344,7 @@ class IntakeTest {
     @CsvSource({"limit=0", "limit=501", "limit=x", "cursor=x", "state=open", "state=", "batch_id=", "payment_id=a%20b"})
     @CsvSource({"status=failed", "paymentId=a", "state%5B0%5D=ready", "provider_refund_id=a&provider_refund_id=b"})
     @CsvSource({"created_from=yesterday", "created_from=2026-02-30", "created_before=%2B999999999-01-01"})
-    void parameter_that_cannot_be_is_refused(String query) {
+    void parameter_that_cannot_be_is_rejected(String query) {
         assertThat(shop.get("/v1/refunds?" + query).brief()).isEqualTo("400 parameter_invalid");
     }
 
@@ -399,7 +399,7 @@ class IntakeTest {
         var calls = new FencedCalls(transactions, provider -> LedgerContract.DEFAULT, provider -> "default", lease);
         StoreFixture.begin(calls, fence, NextAction.SEND);
         assertThat(shop.post("/v1/refunds/" + name + "/cancel", null, "").brief())
-                .isEqualTo("409 already_begun");
+                .isEqualTo("409 already_sent");
     }
 
     @Test
@@ -420,13 +420,13 @@ class IntakeTest {
         IntakeClient slow = fixture.as(IntakeFixture.SLOW);
         long before = fixture.count("SELECT COUNT(*) FROM request_nonces WHERE caller = 'slow-shop'");
 
-        long refused = IntStream.range(0, 50)
+        long rejected = IntStream.range(0, 50)
                 .filter(i -> slow.refund(name, pay, 1).status() == 429)
                 .count();
 
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
         assertThat(fixture.count("SELECT COUNT(*) FROM request_nonces WHERE caller = 'slow-shop'") - before)
-                .isEqualTo(50 - refused);
+                .isEqualTo(50 - rejected);
     }
 
     @Test
@@ -487,7 +487,7 @@ class IntakeTest {
     }
 
     @Test
-    void request_that_is_played_again_is_refused_and_one_that_is_signed_again_is_answered() {
+    void request_that_is_played_again_is_rejected_and_one_that_is_signed_again_is_answered() {
         shop.pay(pay, 100);
         HttpRequest.Builder request = shop.signed("POST", "/v1/refunds", name, IntakeClient.refundBody(pay, 60, "TWD"));
 
@@ -498,7 +498,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a%2Fb", "a%5Cb", "%00", "%FF", "a?state[0]=ready", "a?state%00=ready"})
-    void address_that_the_container_itself_refuses_is_a_problem_like_any_other(String path) {
+    void address_that_the_container_itself_rejects_is_a_problem_like_any_other(String path) {
         Response response = shop.get("/v1/refunds/" + path);
 
         assertThat(response.brief()).isEqualTo("400 request_invalid");

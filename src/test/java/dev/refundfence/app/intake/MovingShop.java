@@ -107,7 +107,7 @@ final class MovingShop implements AutoCloseable {
                             .put("captured_minor", 10_000)
                             .put("currency", "EUR"));
         }
-        fake.observeRequestsAndReplies((request, reply) -> callNanos.add(System.nanoTime()));
+        fake.observeRequestsAndResponses((request, response) -> callNanos.add(System.nanoTime()));
     }
 
     /** Steps 1 and 2 of the guide. */
@@ -266,13 +266,14 @@ final class MovingShop implements AutoCloseable {
     /** Returns the status and the state. Repeats a request that is over the caller's rate limit, as the API tells callers to. */
     private String send(Request request) {
         String body = IntakeClient.refundBody(request.payment(), request.minor(), "EUR");
-        Response reply = caller.post("/v1/refunds", request.key(), body);
-        for (int repeats = 0; reply.status() == 429 && repeats < 30; repeats++) {
-            long seconds = reply.raw().headers().firstValueAsLong("Retry-After").orElseThrow();
+        Response response = caller.post("/v1/refunds", request.key(), body);
+        for (int repeats = 0; response.status() == 429 && repeats < 30; repeats++) {
+            long seconds =
+                    response.raw().headers().firstValueAsLong("Retry-After").orElseThrow();
             LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos());
-            reply = caller.post("/v1/refunds", request.key(), body);
+            response = caller.post("/v1/refunds", request.key(), body);
         }
-        return reply.brief();
+        return response.brief();
     }
 
     /** The shared fakes send no webhook by themselves, because other tests choose which ones arrive. */
@@ -322,7 +323,7 @@ final class MovingShop implements AutoCloseable {
 
     @Override
     public void close() {
-        fake.observeRequestsAndReplies((request, reply) -> {});
+        fake.observeRequestsAndResponses((request, response) -> {});
         webhooks.close();
     }
 }

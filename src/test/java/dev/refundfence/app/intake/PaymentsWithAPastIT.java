@@ -92,8 +92,8 @@ class PaymentsWithAPastIT {
 
         /** Requests a new refund, and returns its {@link #outcome}. */
         String refund(String refund, long minor) throws InterruptedException {
-            Response reply = request(refund, minor);
-            assertThat(reply.status()).as("%s", reply.body()).isEqualTo(201);
+            Response response = request(refund, minor);
+            assertThat(response.status()).as("%s", response.body()).isEqualTo(201);
             return outcome(refund);
         }
 
@@ -158,7 +158,7 @@ class PaymentsWithAPastIT {
         assertThat(registered.status()).isEqualTo(201);
 
         assertThat(ticket.refund("cancel", minor)).isEqualTo("succeeded, paid [1500, " + minor + "]");
-        assertThat(ticket.payment().text("outside_minor")).isEqualTo("1500");
+        assertThat(ticket.payment().text("external_minor")).isEqualTo("1500");
     }
 
     @Test
@@ -246,10 +246,10 @@ class PaymentsWithAPastIT {
         Order order = Order.captured("stripe", 5_000);
         order.register(5_000);
 
-        Response reply = requestWith(client("reads"), order.key("theft"), onlyId(FakeStripe.chargeOf(order.id)));
+        Response response = requestWith(client("reads"), order.key("theft"), onlyId(FakeStripe.chargeOf(order.id)));
 
-        assertThat(reply.brief()).isEqualTo("409 payment_conflict");
-        assertThat(reply.text("detail")).doesNotContain(order.name(), "50.00");
+        assertThat(response.brief()).isEqualTo("409 payment_conflict");
+        assertThat(response.text("detail")).doesNotContain(order.name(), "50.00");
         assertThat(order.payment().text("refundable_minor")).isEqualTo("5000");
     }
 
@@ -274,40 +274,40 @@ class PaymentsWithAPastIT {
     // Bad histories
 
     @Test
-    void a_history_above_the_capture_is_refused_whole() {
+    void a_history_above_the_capture_is_rejected_whole() {
         Order order = Order.captured("adyen", 10_000);
 
-        Response reply =
+        Response response =
                 order.register(10_000, earlier(6_000, "A" + order.id, order.key("a")), "{\"amount_minor\":4001}");
 
-        assertRefusedWhole(order, reply, "raise captured_minor");
+        assertRejectedWhole(order, response, "raise captured_minor");
     }
 
     @Test
-    void a_history_that_contradicts_the_provider_is_refused_whole() {
+    void a_history_that_contradicts_the_provider_is_rejected_whole() {
         Order order = Order.captured("stripe", 10_000);
         String refundId = order.refundedDaysAgo(9, 3_000);
         String truth = earlier(3_000, refundId, order.key("a"));
 
-        assertRefusedWhole(
+        assertRejectedWhole(
                 order,
                 order.register(10_000, earlier(2_000, refundId, order.key("a"))),
                 "earlier_refunds[0].amount_minor");
-        assertRefusedWhole(order, order.register(10_000, truth, "{\"amount_minor\":500}"), "earlier_refunds[1]");
+        assertRejectedWhole(order, order.register(10_000, truth, "{\"amount_minor\":500}"), "earlier_refunds[1]");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void a_history_that_repeats_another_payments_refund_is_refused_whole(String provider) {
+    void a_history_that_repeats_another_payments_refund_is_rejected_whole(String provider) {
         Order other = Order.captured(provider, 10_000);
         String othersRefund = other.refundedDaysAgo(9, 3_000);
         other.register(10_000, earlier(3_000, othersRefund, other.key("a")));
         Order order = Order.captured(provider, 10_000);
         String ownRefund = order.refundedDaysAgo(9, 3_000);
 
-        assertRefusedWhole(
+        assertRejectedWhole(
                 order, order.register(10_000, earlier(3_000, othersRefund, order.key("a"))), "earlier_refunds[0]");
-        assertRefusedWhole(
+        assertRejectedWhole(
                 order,
                 order.register(10_000, earlier(3_000, ownRefund, other.key("a"))),
                 "earlier_refunds[0].operation_key");
@@ -323,9 +323,9 @@ class PaymentsWithAPastIT {
         assertThat(order.register(10_000).text("refundable_minor")).isEqualTo("5000");
     }
 
-    private static void assertRefusedWhole(Order order, Response reply, String detail) {
-        assertThat(reply.brief()).isEqualTo("422 history_invalid");
-        assertThat(reply.text("detail")).contains(detail);
+    private static void assertRejectedWhole(Order order, Response response, String detail) {
+        assertThat(response.brief()).isEqualTo("422 history_invalid");
+        assertThat(response.text("detail")).contains(detail);
         assertThat(order.payment().status()).isEqualTo(404);
         assertThat(SHOP.storedRefunds(order.id)).isZero();
     }

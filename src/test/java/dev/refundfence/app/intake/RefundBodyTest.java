@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a shop's JavaScript makes of numbers is refused, with the field and the fix. */
+/** What a shop's JavaScript makes of numbers is rejected, with the field and the fix. */
 class RefundBodyTest {
 
     private static RefundBody read(String field, String value) {

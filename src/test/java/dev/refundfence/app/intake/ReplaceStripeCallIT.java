@@ -46,7 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the code of docs/how-to/replace-your-call-to-stripe.md. In each story a customer has paid 100.00 and is owed 30.00. Stripe's
- * webhooks reach the shop before Stripe's reply to each refund, and once more at the end.
+ * webhooks reach the shop before Stripe's response to each refund, and once more at the end.
  */
 @Tag("service")
 @Tag("slow")
@@ -96,7 +96,7 @@ class ReplaceStripeCallIT {
 
     @AfterEach
     void closeShop() {
-        stripe.observeRequestsAndReplies((request, reply) -> {});
+        stripe.observeRequestsAndResponses((request, response) -> {});
         if (shop != null) {
             shop.close();
         }
@@ -112,19 +112,19 @@ class ReplaceStripeCallIT {
             return () -> click(payment, seen);
         });
 
-        String unanswered = payment("our reply is lost, and a second click");
+        String unanswered = payment("our response is lost, and a second click");
         shop.call("open_refund_form", unanswered);
-        shop.loseNextReply();
-        assertThat(click(unanswered, 10_000).text("code")).isEqualTo("no_reply");
+        shop.loseNextResponse();
+        assertThat(click(unanswered, 10_000).text("code")).isEqualTo("no_response");
         assertThat(click(unanswered, 10_000).text("code")).isEqualTo("balance_changed");
         assertThat(shop.attempt("refund_click", unanswered, OWED, "eur", null).text("code"))
                 .as("a form without its hidden field")
                 .isEqualTo("type_error");
 
-        String lasting = payment("our reply is lost, with a lasting id");
-        shop.loseNextReply();
+        String lasting = payment("our response is lost, with a lasting id");
+        shop.loseNextResponse();
         assertThat(shop.attempt("refund_return", 7731, lasting, OWED, "EUR").text("code"))
-                .isEqualTo("no_reply");
+                .isEqualTo("no_response");
         shop.call("refund_return", "7731", lasting, "" + OWED, "eur");
 
         String goodwill = payment("20.00 in the dashboard while the form is open");
@@ -252,11 +252,11 @@ class ReplaceStripeCallIT {
     @Test
     void a_webhook_that_skips_nothing_books_our_refund_twice() throws IOException {
         open(codeAfter() + webhookThatSkipsNothing());
-        String payment = payment("our reply is lost");
+        String payment = payment("our response is lost");
         // Here Stripe's webhook comes last.
-        stripe.observeRequestsAndReplies((request, reply) -> {});
+        stripe.observeRequestsAndResponses((request, response) -> {});
 
-        shop.loseNextReply();
+        shop.loseNextResponse();
         shop.attempt("refund_return", 7732, payment, OWED, "EUR");
         awaitOutcomes();
         // Without a cursor, the shop lists all refunds.
@@ -273,8 +273,8 @@ class ReplaceStripeCallIT {
     }
 
     private void clickThroughFaults(Form form) {
-        String lost = payment("Stripe's reply is lost, and a second click");
-        stripe.injectFaults(lost, Fault.REPLY_IS_LOST);
+        String lost = payment("Stripe's response is lost, and a second click");
+        stripe.injectFaults(lost, Fault.RESPONSE_IS_LOST);
         for (String payment : List.of(lost, payment("two clicks, one after the other"))) {
             Supplier<Response> button = form.open(payment);
             var unusedFirst = button.get();
@@ -303,7 +303,7 @@ class ReplaceStripeCallIT {
 
     private void open(String code) throws IOException {
         shop = new SmallShop(folder, stack, stripe.address(), code);
-        stripe.observeRequestsAndReplies((request, reply) -> {
+        stripe.observeRequestsAndResponses((request, response) -> {
             if (request.method().equals("POST")) {
                 deliverWebhooksOf(request.body().replaceFirst(".*payment_intent=(\\w+).*", "$1"));
                 overtakingWebhooks.incrementAndGet();

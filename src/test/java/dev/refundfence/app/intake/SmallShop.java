@@ -24,10 +24,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A shop in Python that runs code blocks of docs/how-to/replace-your-call-to-stripe.md, behind a proxy that can lose our replies. */
+/** A shop in Python that runs code blocks of docs/how-to/replace-your-call-to-stripe.md, behind a proxy that can lose our responses. */
 final class SmallShop implements AutoCloseable {
 
-    private final AtomicBoolean losesNextReply = new AtomicBoolean();
+    private final AtomicBoolean losesNextResponse = new AtomicBoolean();
     private final HttpServer proxy;
     private final Process process;
     private final String url;
@@ -84,8 +84,8 @@ final class SmallShop implements AutoCloseable {
     }
 
     /** The shop's next request to the application takes effect, and its connection is then closed. */
-    void loseNextReply() {
-        losesNextReply.set(true);
+    void loseNextResponse() {
+        losesNextResponse.set(true);
     }
 
     private void forward(HttpExchange exchange, String application) throws IOException {
@@ -99,10 +99,10 @@ final class SmallShop implements AutoCloseable {
                         .getOrDefault(name, List.of())
                         .forEach(value -> request.header(name, value));
             }
-            Response reply = IntakeClient.send(request);
-            if (!losesNextReply.getAndSet(false)) {
-                byte[] body = reply.raw().body().getBytes(StandardCharsets.UTF_8);
-                exchange.sendResponseHeaders(reply.status(), body.length);
+            Response response = IntakeClient.send(request);
+            if (!losesNextResponse.getAndSet(false)) {
+                byte[] body = response.raw().body().getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(response.status(), body.length);
                 exchange.getResponseBody().write(body);
             }
         }

@@ -84,7 +84,7 @@ class BulkheadIT {
                 });
 
         assertThat(statuses).containsOnly(200);
-        assertThat(greedy.get("/v1/payments/contested").text("outside_minor")).isEqualTo("" + FLOOD);
+        assertThat(greedy.get("/v1/payments/contested").text("external_minor")).isEqualTo("" + FLOOD);
     }
 
     @Test

@@ -37,7 +37,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.client.RestClient;
 
 /**
- * 250 requests of one caller wait for a Stripe that withholds its replies: some refunds are sent, and the others are queued behind them.
+ * 250 requests of one caller wait for a Stripe that withholds its responses: some refunds are sent, and the others are queued behind them.
  * That caller's other requests are served meanwhile. The latencies are printed, and not asserted.
  */
 @Tag("service")
@@ -52,7 +52,7 @@ class ManyWaitingRequestsIT {
     private static final int AT_ONCE = 10;
 
     private final AtomicInteger numbers = new AtomicInteger();
-    private final Semaphore replies = new Semaphore(0);
+    private final Semaphore responses = new Semaphore(0);
 
     @TempDir
     private Path folder;
@@ -68,9 +68,9 @@ class ManyWaitingRequestsIT {
     void start() throws IOException {
         stripe = new FakeStripe();
         payPal = new FakePayPal();
-        stripe.observeRequestsAndReplies((request, reply) -> {
+        stripe.observeRequestsAndResponses((request, response) -> {
             if (request.method().equals("POST")) {
-                replies.acquireUninterruptibly();
+                responses.acquireUninterruptibly();
             }
         });
         stack = Stack.startWithoutApplication(
@@ -97,7 +97,7 @@ class ManyWaitingRequestsIT {
 
     @AfterEach
     void stop() {
-        replies.release(WAITERS);
+        responses.release(WAITERS);
         application.close();
         stack.close();
         stripe.close();
@@ -120,14 +120,14 @@ class ManyWaitingRequestsIT {
                         .until(() -> refundsAtStripe() == waiters.size());
             }
         }
-        Waits.await().until(replies::hasQueuedThreads);
+        Waits.await().until(responses::hasQueuedThreads);
         Map<String, String> beside = serveOthers();
 
         assertStillWaiting(waiters);
         System.out.printf("%-42s %10s %18s%n", "median of " + SAMPLES, "alone", WAITERS + " waiting");
         alone.forEach((what, value) -> System.out.printf("%-42s %10s %18s%n", what, value, beside.get(what)));
 
-        replies.release(WAITERS);
+        responses.release(WAITERS);
         Waits.await().until(() -> waiters.stream().anyMatch(CompletableFuture::isDone));
         assertPaidOnce(
                 waiters.stream()

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is refused before it costs anything: long headers, uploads without the role, and too many requests at once. */
+/** What is rejected before it costs anything: long headers, uploads without the role, and too many requests at once. */
 @EndToEndTest
 @Tag("slow")
 class RequestLimitsIT {
@@ -48,7 +48,7 @@ class RequestLimitsIT {
         "GET /v1/refunds,           Signature-Input",
         "GET /desk/login,           Accept-Language"
     })
-    void a_long_header_is_refused_by_name(String call, String name) {
+    void a_long_header_is_rejected_by_name(String call, String name) {
         assertThat(RawRequest.call(URL, call, name + ": t=1" + ",a=0".repeat(1_950)))
                 .startsWith("HTTP/1.1 400")
                 .containsIgnoringCase("the header " + name + " may have at most 2048 characters");
@@ -83,14 +83,14 @@ class RequestLimitsIT {
     }
 
     @Test
-    void a_long_query_is_refused() {
+    void a_long_query_is_rejected() {
         assertThat(RawRequest.call(URL, "GET /desk/find?q=" + "a".repeat(8_192), "Accept: text/html"))
                 .contains("request_invalid", "at most 8192 characters");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"POST /desk/reconciliation/file", "POST /desk/batches/upload"})
-    void a_viewers_upload_is_refused_before_it_is_read(String call) {
+    void a_viewers_upload_is_rejected_before_it_is_read(String call) {
         String session = RawRequest.session(URL, SharedStack.VIEWER);
 
         assertThat(begin(call, session, "Content-Type: multipart/form-data; boundary=b", UNFINISHED)
@@ -100,7 +100,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void a_file_that_is_too_large_is_refused_before_it_is_read() {
+    void a_file_that_is_too_large_is_rejected_before_it_is_read() {
         String session = RawRequest.session(URL, ANN);
         String form = "Content-Type: multipart/form-data; boundary=b";
 
@@ -110,7 +110,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void a_viewers_upload_to_the_api_is_refused_before_it_is_read() {
+    void a_viewers_upload_to_the_api_is_rejected_before_it_is_read() {
         String viewer = RawRequest.password(SharedStack.VIEWER);
 
         assertThat(begin("POST /operator/v1/settlements/ledger", viewer, "Content-Type: text/csv", UNFINISHED)
@@ -119,18 +119,21 @@ class RequestLimitsIT {
     }
 
     @Test
-    void an_operators_eleventh_write_is_refused_at_api_and_desk_and_nothing_else_is() {
+    void an_operators_eleventh_write_is_rejected_at_api_and_desk_and_nothing_else_is() {
         String session = RawRequest.session(URL, ANN);
         String password = RawRequest.password(ANN);
         List<RawRequest> api = eleven(() -> begin(REDRIVE, password, JSON, UNFINISHED));
         List<RawRequest> desk = eleven(() -> begin("POST /desk/zone", session, RawRequest.FORM, UNFINISHED));
 
         SHOP.awaitZero(
-                "refusals to come",
+                "rejections to come",
                 () -> 12 - open.stream().filter(RawRequest::isAnswered).count());
         assertThat(firstAnswer(api))
                 .startsWith("HTTP/1.1 429")
-                .contains("Retry-After: 1", "too_many_at_once", "already has 10 requests that write in progress");
+                .contains(
+                        "Retry-After: 1",
+                        "too_many_concurrent_requests",
+                        "already has 10 requests that write in progress");
         assertThat(firstAnswer(desk)).startsWith("HTTP/1.1 429").contains("<h1", "Nothing was done");
         assertThat(RawRequest.call(URL, "GET /desk", session)).startsWith("HTTP/1.1 200");
         assertThat(chooseZone(RawRequest.session(URL, SharedStack.VIEWER))).startsWith("HTTP/1.1 30");

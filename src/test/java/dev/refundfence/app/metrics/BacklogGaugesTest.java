@@ -11,7 +11,7 @@ import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
 import io.micrometer.core.instrument.Gauge;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("mariadb")
 class BacklogGaugesTest {
 
-    private static final Reply HEARD = new Reply("ok", null, "{}");
+    private static final Response HEARD = new Response("ok", null, "{}");
     private static final Origin LEDGER = Reports.webhooks("ledger", "default", false);
 
     private final RefundScene scene = new RefundScene();
@@ -111,7 +111,7 @@ class BacklogGaugesTest {
         assertThat(value("refund.review.open", "reason", "exceeds_captured")).isEqualTo(1);
         assertThat(value("refund.review.open", "reason", "paid_twice")).isEqualTo(1);
         assertThat(value("refund.review.open", "reason", "pending_too_long")).isZero();
-        assertThat(value("refund.review.open", "reason", "hint_unproven")).isZero();
+        assertThat(value("refund.review.open", "reason", "report_unconfirmed")).isZero();
         assertThat(scene.registry.get("refund.review.open").gauges().stream()
                         .mapToDouble(gauge -> gauge.value())
                         .sum())

@@ -7,17 +7,17 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.report.BacklogCounts.Alerts;
 import dev.refundfence.engine.report.BacklogCounts.Backlog;
-import dev.refundfence.engine.report.Standstills;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.report.Stalls;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.services.Folders;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MockClock;
@@ -54,11 +54,11 @@ class MetricNamesTest {
     private static final Pattern SERIES = Pattern.compile("\\brefund_[a-z_]+");
 
     private static final List<MetricEvent> EVERYTHING = List.of(
-            new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a")),
-            new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null)),
-            new MetricEvent.ProviderCallRequested(new BeginAnswer.Refused(StopReason.LOOK_UP_FIRST)),
-            new MetricEvent.ResultWriteRequested(WriteAnswer.SUPERSEDED),
-            new MetricEvent.LateReply(),
+            new MetricEvent.RefundRequested(new IntakeResult.Conflict("a")),
+            new MetricEvent.ClaimRequested(new ClaimResult(ClaimResult.Result.NOT_FOUND, null, null, null)),
+            new MetricEvent.ProviderCallRequested(new BeginCallResult.Rejected(StopReason.LOOK_UP_FIRST)),
+            new MetricEvent.ResultWriteRequested(WriteResult.SUPERSEDED),
+            new MetricEvent.LateResponse(),
             new MetricEvent.ClaimTakenOver(),
             new MetricEvent.EvidenceStored("event", true),
             new MetricEvent.StateChanged(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
@@ -70,7 +70,7 @@ class MetricNamesTest {
     static void count() {
         RefundMetrics metrics = new RefundMetrics(REGISTRY);
         EVERYTHING.forEach(metrics);
-        // In production the buckets are set in application.yml, which LostReplyIT checks.
+        // In production the buckets are set in application.yml, which LostResponseIT checks.
         REGISTRY.config().meterFilter(new MeterFilter() {
             @Override
             public DistributionStatisticConfig configure(Meter.Id id, DistributionStatisticConfig config) {
@@ -107,11 +107,11 @@ class MetricNamesTest {
                 "settings", (HealthIndicator) () -> Health.up().build());
         new HealthGauges(health, () -> false, REGISTRY).refresh();
         var example = new RefundKey(new Caller("shop"), new OperationKey("r-1"));
-        var report = new Standstills.Report(
-                List.of(new Standstills.Standstill("ledger", StandstillCause.PAUSED, example)),
+        var report = new Stalls.Report(
+                List.of(new Stalls.Stall("ledger", StallCause.PAUSED, example)),
                 Map.of("ledger", Duration.ofMinutes(2)),
                 List.of(7L));
-        new StandstillMonitor(() -> report, REGISTRY).check();
+        new StallMonitor(() -> report, REGISTRY).check();
     }
 
     @Test

@@ -57,7 +57,7 @@ class ProviderCallObserverTest {
 
         @Override
         public PaymentResult readPayment(PaymentQuery query) {
-            return new PaymentResult(new PaymentRead.NoAnswer(new NotSent("timed out")));
+            return new PaymentResult(new PaymentRead.NoResponse(new NotSent("timed out")));
         }
 
         @Override

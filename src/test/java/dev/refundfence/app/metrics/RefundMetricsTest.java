@@ -11,7 +11,7 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RefundMetricsTest {
 
-    private static final Reply HEARD = new Reply("ok", null, "{}");
+    private static final Response HEARD = new Response("ok", null, "{}");
 
     private final RefundScene scene = new RefundScene();
 
@@ -67,7 +67,7 @@ class RefundMetricsTest {
 
         assertThat(List.of(blocked("begin"), blocked("call_result"), blocked("write")))
                 .containsOnly(1.0);
-        assertThat(scene.count("refund.calls.refused", "why", "superseded")).isEqualTo(1);
+        assertThat(scene.count("refund.calls.rejected", "why", "superseded")).isEqualTo(1);
     }
 
     private double blocked(String cause) {
@@ -107,7 +107,7 @@ class RefundMetricsTest {
         Fence again = scene.claimed(first.jobId());
         assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
 
-        assertThat(scene.count("refund.calls.refused", "why", "look_up_first")).isEqualTo(1);
+        assertThat(scene.count("refund.calls.rejected", "why", "look_up_first")).isEqualTo(1);
     }
 
     @Test
@@ -146,7 +146,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void refusal_at_acceptance_has_no_time_to_close() {
+    void rejection_at_acceptance_has_no_time_to_close() {
         scene.payment("pay-1");
 
         scene.ask("r-1", "pay-1", 2001);

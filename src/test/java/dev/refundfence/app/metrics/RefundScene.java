@@ -23,18 +23,18 @@ import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ledger.LedgerContract;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.temporal.client.WorkflowClient;
@@ -59,7 +59,7 @@ public final class RefundScene {
 
     private static final HikariDataSource POOL = Databases.pool(SharedTables.LOGIN, "metrics", 2);
 
-    private static final Reply HEARD = new Reply("ok", null, "{}");
+    private static final Response HEARD = new Response("ok", null, "{}");
 
     private final DelegatingDataSource database = new DelegatingDataSource(POOL);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -86,7 +86,7 @@ public final class RefundScene {
     public long accepted() {
         String name = "r-" + NUMBER.incrementAndGet();
         payment("pay-" + name);
-        return ((AcceptAnswer.Accepted) ask(name, "pay-" + name, 1500)).refund().jobId();
+        return ((IntakeResult.Accepted) ask(name, "pay-" + name, 1500)).refund().jobId();
     }
 
     void payment(String name) {
@@ -95,7 +95,7 @@ public final class RefundScene {
                         SHOP, name, new Payment.ProviderRef("ledger", "default", "w/" + name), new Money(2000, "TWD")));
     }
 
-    AcceptAnswer ask(String name, String payment, long minor) {
+    IntakeResult ask(String name, String payment, long minor) {
         return StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
                 .accept(new ValidRefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
@@ -116,7 +116,7 @@ public final class RefundScene {
     /** A dispatcher for these tables that is not started. It knows no provider, so it cannot look outflows up. */
     public Dispatcher dispatcher(WorkflowClient client) {
         var outflows = new OutflowCalls(
-                new OutflowLookUps(transactions, Duration.ofSeconds(30)),
+                new OutflowLookups(transactions, Duration.ofSeconds(30)),
                 new EvidenceInbox(transactions),
                 new Providers(Map.of()));
         return new Dispatcher(
@@ -129,7 +129,7 @@ public final class RefundScene {
                 new TaskWatch(System::nanoTime));
     }
 
-    ClaimAnswer claim(long jobId) {
+    ClaimResult claim(long jobId) {
         return claims.claim(key(jobId), UUID.randomUUID(), null);
     }
 
@@ -164,7 +164,7 @@ public final class RefundScene {
         return fence;
     }
 
-    BeginAnswer begin(Fence fence, NextAction kind) {
+    BeginCallResult begin(Fence fence, NextAction kind) {
         return StoreFixture.begin(calls, fence, kind);
     }
 

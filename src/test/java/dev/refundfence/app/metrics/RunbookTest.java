@@ -3,7 +3,7 @@ package dev.refundfence.app.metrics;
 import static dev.refundfence.app.metrics.MetricNamesTest.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
@@ -58,13 +58,12 @@ class RunbookTest {
     }
 
     @Test
-    void every_cause_of_a_standstill_has_its_row() {
+    void every_cause_of_a_stall_has_its_row() {
         assertThat(found(
                         FIRST_CELL,
-                        PAGE.substring(PAGE.indexOf("### RefundsStandingStill"), PAGE.indexOf("### RefundsTooOld"))))
-                .containsExactlyInAnyOrderElementsOf(Arrays.stream(StandstillCause.values())
-                        .map(StandstillCause::word)
-                        .toList());
+                        PAGE.substring(PAGE.indexOf("### RefundsStalled"), PAGE.indexOf("### RefundsTooOld"))))
+                .containsExactlyInAnyOrderElementsOf(
+                        Arrays.stream(StallCause.values()).map(StallCause::word).toList());
     }
 
     @Test

@@ -85,7 +85,7 @@ class NoNeedlessDecisionIT {
 
     private static void refundInDashboard(Purchase purchase) throws InterruptedException {
         purchase.fake().refundInDashboard(purchase.id(), 3_000);
-        // A subscription's refunds cannot be listed. No look-up of ours can answer, and only the webhook tells of
+        // A subscription's refunds cannot be listed. No lookup of ours can answer, and only the webhook tells of
         // support's refund.
         if (purchase.fake() instanceof FakePayPal payPal) {
             payPal.captureSubscriptionPayment(purchase.id(), 10_000, "EUR");
@@ -153,7 +153,7 @@ class NoNeedlessDecisionIT {
     }
 
     @Test
-    void nobody_must_ask_for_the_look_up_after_a_lost_request_to_mollie() {
+    void nobody_must_ask_for_the_lookup_after_a_lost_request_to_mollie() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake().injectFaults(purchase.id(), FakeProvider.Fault.REQUEST_IS_LOST);
         purchase.ask("lost", 3_000);
@@ -162,7 +162,7 @@ class NoNeedlessDecisionIT {
         // After an hour the request can no longer arrive.
         purchase.rows().age(Duration.ofHours(2));
         purchase.await(
-                "a look-up, or the end of all work",
+                "a lookup, or the end of all work",
                 () -> mayEnd(purchase) || !purchase.rows().hasScheduledWork());
 
         Response proposal = purchase.propose("lost", "confirm_nothing_moved", "");
@@ -184,9 +184,9 @@ class NoNeedlessDecisionIT {
     @Test
     void a_refund_that_operators_have_released_is_tried_again_after_one_429() {
         Purchase purchase = Purchase.at("stripe");
-        var refusalsLeft = new AtomicInteger(Integer.MAX_VALUE);
+        var rejectionsLeft = new AtomicInteger(Integer.MAX_VALUE);
         STRIPE.beforeRefunding(payment -> {
-            if (payment.equals(purchase.id()) && refusalsLeft.getAndDecrement() > 0) {
+            if (payment.equals(purchase.id()) && rejectionsLeft.getAndDecrement() > 0) {
                 STRIPE.injectFaults(payment, FakeProvider.Fault.TOO_MANY_REQUESTS);
             }
         });
@@ -196,7 +196,7 @@ class NoNeedlessDecisionIT {
         purchase.rows().age(Duration.ofHours(2));
         int attemptsBefore = purchase.attempts("released").size();
 
-        refusalsLeft.set(1);
+        rejectionsLeft.set(1);
         Purchase.approve(purchase.propose("released", "send_again", ""));
 
         assertThat(purchase.awaitDecision("released", Duration.ofMinutes(1)))

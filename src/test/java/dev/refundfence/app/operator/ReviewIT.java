@@ -42,7 +42,7 @@ class ReviewIT {
     @Test
     void two_people_confirm_what_moved_its_workflow_ends_and_it_is_booked_once() throws Exception {
         shop.capture("pay-1", 1500, "TWD");
-        // Hidden, so that no look-up corrects the reply.
+        // Hidden, so that no lookup corrects the response.
         shop.ledger().inject("odd-1", "webhook_never", "wrong_amount by_minor=-500", "hide");
         shop.refunds().request(new NewRefund("odd-1", "pay-1", new Money(1500, "TWD")));
         shop.awaitState("odd-1", "manual_review");
@@ -60,7 +60,7 @@ class ReviewIT {
                                 "/resolutions/" + proposal.text("id") + "/approve",
                                 "{\"effect\":\"book 15.00 TWD\"}")
                         .brief())
-                .isEqualTo("403 own_resolution");
+                .isEqualTo("403 self_approval");
         assertThat(shop.state("odd-1")).isEqualTo("manual_review");
 
         operators.approve(proposal, "book 15.00 TWD");

@@ -129,7 +129,7 @@ class SingleSignOnTest {
     }
 
     @Test
-    void unknown_key_is_still_refused_when_the_keys_may_not_be_read_again() throws JOSEException {
+    void unknown_key_is_still_rejected_when_the_keys_may_not_be_read_again() throws JOSEException {
         answers.put("/keys", new JWKSet(newKey().toPublicJWK()).toString());
         String token = signed(newKey(), issuer);
 

@@ -24,7 +24,7 @@ class LargePaymentsIT {
 
     @AfterEach
     void stopObserving() {
-        STRIPE.observeRequestsAndReplies((request, reply) -> {});
+        STRIPE.observeRequestsAndResponses((request, response) -> {});
     }
 
     @Test
@@ -35,7 +35,7 @@ class LargePaymentsIT {
         Purchase small = withDashboardRefunds(1);
         var calls = new AtomicInteger();
         var callsBeforeSmall = new AtomicInteger(-1);
-        STRIPE.observeRequestsAndReplies((request, reply) -> {
+        STRIPE.observeRequestsAndResponses((request, response) -> {
             if (small.isSubjectOf(request)) {
                 callsBeforeSmall.compareAndSet(-1, calls.get());
             } else if (large.stream().anyMatch(purchase -> purchase.isSubjectOf(request))) {
@@ -45,15 +45,15 @@ class LargePaymentsIT {
 
         large.forEach(purchase -> purchase.ask("ours", 3_000));
         large.forEach(purchase -> purchase.await(
-                "its list", () -> !purchase.payment().text("outside_minor").equals("0")));
+                "its list", () -> !purchase.payment().text("external_minor").equals("0")));
         small.deliver(small.lastEvent());
         int callsAtWebhook = calls.get();
-        small.await("its look-up", () -> callsBeforeSmall.get() >= 0 || calls.get() > MOST_CALLS);
+        small.await("its lookup", () -> callsBeforeSmall.get() >= 0 || calls.get() > MOST_CALLS);
         small.await(
-                "the end of the look-ups",
+                "the end of the lookups",
                 () -> calls.get() > MOST_CALLS || large.stream().allMatch(LargePaymentsIT::isConfirmed));
 
-        String figures = "%d calls have confirmed %d of 900 dashboard refunds; the other payment's look-up %s"
+        String figures = "%d calls have confirmed %d of 900 dashboard refunds; the other payment's lookup %s"
                 .formatted(
                         calls.get(),
                         large.stream()

@@ -58,7 +58,7 @@ class OptionalProviderDataIT {
 
         SHOP.awaitState(same, "manual_review");
         assertThat(SHOP.stateAndReason(same)).endsWith("possible_duplicate");
-        assertThat(outsideOutflows(sale)).containsExactly("refund confirmed 3000");
+        assertThat(externalOutflows(sale)).containsExactly("refund confirmed 3000");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L);
     }
 
@@ -71,7 +71,7 @@ class OptionalProviderDataIT {
         }
 
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L, 500L);
-        assertThat(outsideOutflows(sale)).isEmpty();
+        assertThat(externalOutflows(sale)).isEmpty();
     }
 
     @Test
@@ -84,7 +84,7 @@ class OptionalProviderDataIT {
                 .toList();
 
         refunds.forEach(refund -> SHOP.awaitState(refund, "succeeded"));
-        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("hint_unproven");
+        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("report_unconfirmed");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactlyInAnyOrder(100L, 200L, 300L, 400L);
     }
 
@@ -99,16 +99,16 @@ class OptionalProviderDataIT {
         SHOP.awaitState(second, "succeeded");
         SHOP.await("a read of the payment", second, () -> isReadAfterItsHint(sale));
 
-        assertThat(outsideOutflows(sale)).containsExactly("unexplained reported 2000");
-        assertThat(paymentAtTheOperatorApi(sale)).contains("hint_unproven");
+        assertThat(externalOutflows(sale)).containsExactly("unexplained reported 2000");
+        assertThat(paymentAtTheOperatorApi(sale)).contains("report_unconfirmed");
 
         assertThat(deliver(lateEvent)).isEqualTo(204);
-        SHOP.await("the explanation", second, () -> outsideOutflows(sale).equals(List.of("refund confirmed 2000")));
-        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("hint_unproven");
+        SHOP.await("the explanation", second, () -> externalOutflows(sale).equals(List.of("refund confirmed 2000")));
+        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("report_unconfirmed");
     }
 
     @Test
-    void a_takeover_before_the_send_goes_on_although_no_look_up_can_answer() {
+    void a_takeover_before_the_send_goes_on_although_no_lookup_can_answer() {
         String sale = claimedByAStalledWorker();
 
         SHOP.updates
@@ -118,19 +118,19 @@ class OptionalProviderDataIT {
                 .update();
 
         SHOP.awaitState(sale, "succeeded");
-        assertThat(lookUpNotes(sale)).singleElement().asString().contains("the capture has no order");
+        assertThat(lookupNotes(sale)).singleElement().asString().contains("the capture has no order");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
     }
 
     @Test
-    void a_lost_request_is_repeated_under_its_key_where_no_look_up_can_answer() {
+    void a_lost_request_is_repeated_under_its_key_where_no_lookup_can_answer() {
         String sale = subscription();
         PAYPAL.injectFaults(sale, FakeProvider.Fault.REQUEST_IS_LOST);
 
         String refund = ask(sale, 3_000);
 
         SHOP.awaitState(refund, "succeeded");
-        assertThat(lookUpNotes(refund)).singleElement().asString().contains("the capture has no order");
+        assertThat(lookupNotes(refund)).singleElement().asString().contains("the capture has no order");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
     }
 
@@ -169,7 +169,7 @@ class OptionalProviderDataIT {
     }
 
     /** The outflows that count and pay no refund of ours. */
-    private static List<String> outsideOutflows(String sale) {
+    private static List<String> externalOutflows(String sale) {
         return SHOP.updates
                 .sql("SELECT CONCAT_WS(' ', kind, state, amount_minor) FROM outflows"
                         + " WHERE caller = ? AND payment_id = ? AND job_id IS NULL AND state <> 'reversed'")
@@ -189,7 +189,7 @@ class OptionalProviderDataIT {
                 > 0;
     }
 
-    private static List<String> lookUpNotes(String key) {
+    private static List<String> lookupNotes(String key) {
         return SHOP.updates
                 .sql("SELECT a.detail FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
                         + " WHERE j.caller = ? AND j.operation_key = ? AND a.kind = 'reconcile'")

@@ -90,7 +90,7 @@ class OtherProvidersIT {
         /** What left the payment besides its refunds. */
         long outside() {
             return shop.updates
-                    .sql("SELECT outside_minor FROM payments WHERE caller = ? AND payment_id = ?")
+                    .sql("SELECT external_minor FROM payments WHERE caller = ? AND payment_id = ?")
                     .params(CALLER, name)
                     .query(Long.class)
                     .single();
@@ -110,7 +110,7 @@ class OtherProvidersIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
+    @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
     void at_adyen_the_resend_is_the_question(FakeProvider.Fault fault) throws InterruptedException {
         Scene scene = Scene.at("adyen", "asks-" + fault);
         scene.fake().injectFaults(scene.id, fault);
@@ -165,7 +165,7 @@ class OtherProvidersIT {
 
         scene.ask("fixed-2");
         String stopped = "SELECT COUNT(*) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
-                + " WHERE j.caller = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'other_money_unconfirmed'";
+                + " WHERE j.caller = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'external_money_unconfirmed'";
         shop.await(
                 "a stopped send",
                 "fixed-2",
@@ -333,9 +333,9 @@ class OtherProvidersIT {
             assertThat(scene.post(new Webhook(genuine.headers(), Checksums.fitted(lie, genuine.body()))))
                     .isEqualTo(204);
         }
-        int lookUps = shop.attempts(scene.name).size();
+        int lookups = shop.attempts(scene.name).size();
         shop.await(
-                "two more look-ups", scene.name, () -> shop.attempts(scene.name).size() > lookUps + 1);
+                "two more lookups", scene.name, () -> shop.attempts(scene.name).size() > lookups + 1);
 
         assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 3000");
         assertThat(scene.outside()).isZero();
@@ -367,12 +367,12 @@ class OtherProvidersIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
+    @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
     void at_mollie_a_worker_that_resumes_after_61_minutes_sends_nothing(FakeProvider.Fault fault) {
         Scene scene = Scene.at("mollie", "late-" + fault);
         FakeProvider mollie = scene.fake();
         mollie.injectFaults(scene.id, fault);
-        mollie.onceBeforeNextReply(scene.id, () -> {
+        mollie.onceBeforeNextResponse(scene.id, () -> {
             // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
             mollie.emptyNextRefundLists(scene.id, Integer.MAX_VALUE);
             mollie.advanceClock(Duration.ofMinutes(61));
@@ -384,7 +384,7 @@ class OtherProvidersIT {
         shop.awaitState(scene.name, "manual_review");
         assertThat(shop.stateAndReason(scene.name)).endsWith("outcome_unknown");
         assertThat(shop.attempts(scene.name)).containsOnly("send unknown", "reconcile not_found");
-        assertThat(mollie.paidOrPendingAmounts(scene.id)).hasSize(fault == FakeProvider.Fault.REPLY_IS_LOST ? 1 : 0);
+        assertThat(mollie.paidOrPendingAmounts(scene.id)).hasSize(fault == FakeProvider.Fault.RESPONSE_IS_LOST ? 1 : 0);
     }
 
     @Test

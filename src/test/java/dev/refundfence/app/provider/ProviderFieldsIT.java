@@ -3,10 +3,10 @@ package dev.refundfence.app.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.client.Refund;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class ProviderFieldsIT {
                         .body()
                         .get("sent_fields"))
                 .hasToString("{\"refund_application_fee\":false}");
-        DeskClient desk = RefusalScene.desk();
+        DeskClient desk = DeclineFixture.desk();
 
         assertThat(desk.open("/desk?cause=held_approval").text()).contains("Keep our application fee");
         DeskClient.Page page = desk.open("/desk/approval" + query);
@@ -64,7 +64,7 @@ class ProviderFieldsIT {
                         .status())
                 .isEqualTo(201);
         assertThat(purchase.awaitDecision("r")).isEqualTo("manual_review");
-        DeskClient desk = RefusalScene.desk();
+        DeskClient desk = DeclineFixture.desk();
 
         assertThat(desk.open("/desk/refund" + query).text())
                 .contains("Seller’s share cannot be taken back", "Take the transfer back from the seller")
@@ -96,7 +96,7 @@ class ProviderFieldsIT {
 
         assertThat(separate.awaitDecision("r")).isEqualTo("manual_review");
         assertThat(separate.paid()).isZero();
-        assertThat(RefusalScene.desk()
+        assertThat(DeclineFixture.desk()
                         .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + separate.key("r"))
                         .text())
                 .contains("Seller’s share cannot be taken back", "does not have an associated transfer");
@@ -117,7 +117,7 @@ class ProviderFieldsIT {
         Purchase.SHOP.post("/v1/refunds", purchase.key("r"), body.formatted(purchase.id()));
         assertThat(purchase.awaitDecision("r")).isEqualTo("failed");
 
-        assertThat(RefusalScene.desk().open("/desk/refund" + query).text())
+        assertThat(DeclineFixture.desk().open("/desk/refund" + query).text())
                 .contains("cannot send those")
                 .doesNotContain("Ask for a new refund");
     }

@@ -1,14 +1,14 @@
 package dev.refundfence.app.provider;
 
-import static dev.refundfence.app.support.RefusalScene.CALLER;
-import static dev.refundfence.app.support.RefusalScene.CLIENT;
+import static dev.refundfence.app.support.DeclineFixture.CALLER;
+import static dev.refundfence.app.support.DeclineFixture.CLIENT;
 import static dev.refundfence.app.support.SharedStack.STACK;
 import static dev.refundfence.app.support.SharedStack.STRIPE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.HttpRefundClient;
@@ -33,7 +33,7 @@ class SellersIT {
 
     private final HttpRefundClient http =
             new HttpRefundClient(URI.create(STACK.applicationUrl()), CALLER, SharedStack.SECRET + CALLER);
-    private final DeskClient desk = RefusalScene.desk();
+    private final DeskClient desk = DeclineFixture.desk();
 
     @Test
     void a_disconnected_sellers_refund_says_so_and_goes_on_by_itself() {
@@ -67,7 +67,7 @@ class SellersIT {
         STRIPE.captureDirectCharge("acct_broke", "pi_unregistered", 4_500, "EUR", 0);
         STRIPE.refundInDashboard("pi_unregistered", 100);
         STRIPE.emptySellerBalance("acct_broke");
-        var scene = new RefusalScene(SHOP, "stripe", "broke", "pi_broke", 4_500);
+        var scene = new DeclineFixture(SHOP, "stripe", "broke", "pi_broke", 4_500);
 
         assertThat(lookUp("")).contains("needs its seller");
         assertThat(lookUp("acct_broke")).contains("The payment is now registered", "Seller acct_broke");

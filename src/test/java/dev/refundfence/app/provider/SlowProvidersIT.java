@@ -49,7 +49,7 @@ class SlowProvidersIT {
         for (String type : FakeProvider.PROVIDERS) {
             for (Duration responseTime : RESPONSE_TIMES) {
                 FakeProvider fake = FakeProvider.start(type);
-                fake.observeRequestsAndReplies((request, reply) -> LockSupport.parkNanos(responseTime.toNanos()));
+                fake.observeRequestsAndResponses((request, response) -> LockSupport.parkNanos(responseTime.toNanos()));
                 String name = type + responseTime.toMillis();
                 fakes.put(name, fake);
                 settings.putAll(fake.environment(name));

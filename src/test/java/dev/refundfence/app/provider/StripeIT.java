@@ -85,13 +85,13 @@ class StripeIT {
     @Tag("slow")
     void already_refunded_on_a_resend_is_our_own_refund_and_is_found() {
         takes("resent");
-        stripe.injectFaults("pi_resent", Fault.REPLY_IS_LOST);
+        stripe.injectFaults("pi_resent", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_resent", 1);
-        stripe.onceBeforeNextReply("pi_resent", () -> forgetsKeyAndTotal("pi_resent"));
+        stripe.onceBeforeNextResponse("pi_resent", () -> forgetsKeyAndTotal("pi_resent"));
         asks("resent");
 
         assertThat(end("resent")).isEqualTo(PAID_ONCE);
-        // The refusal causes a read of the payment, which may prove the refund before its own look-up does.
+        // The rejection causes a read of the payment, which may prove the refund before its own lookup does.
         assertThat(shop.attempts("resent"))
                 .startsWith("send unknown", "reconcile not_found", "send declined")
                 .filteredOn(StripeIT::isSend)
@@ -102,9 +102,9 @@ class StripeIT {
     @Tag("slow")
     void more_than_is_left_on_a_resend_is_our_own_refund_too() {
         takes("most", AMOUNT + 500);
-        stripe.injectFaults("pi_most", Fault.REPLY_IS_LOST);
+        stripe.injectFaults("pi_most", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_most", 1);
-        stripe.onceBeforeNextReply("pi_most", () -> forgetsKeyAndTotal("pi_most"));
+        stripe.onceBeforeNextResponse("pi_most", () -> forgetsKeyAndTotal("pi_most"));
         asks("most");
 
         assertThat(end("most")).isEqualTo(PAID_ONCE);
@@ -126,29 +126,29 @@ class StripeIT {
     @Tag("slow")
     void the_read_before_a_resend_finds_our_own_refund_although_stripe_would_pay_it_again() {
         takes("reread", 3 * AMOUNT);
-        stripe.injectFaults("pi_reread", Fault.REPLY_IS_LOST);
+        stripe.injectFaults("pi_reread", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_reread", 1);
-        stripe.onceBeforeNextReply("pi_reread", stripe::forgetIdempotencyKeys);
+        stripe.onceBeforeNextResponse("pi_reread", stripe::forgetIdempotencyKeys);
         asks("reread");
 
         assertThat(end("reread")).isEqualTo(PAID_ONCE);
     }
 
     @Test
-    void a_refusal_of_the_only_request_ends_the_refund() {
-        takes("refused");
-        stripe.refuseNext("pi_refused", "\"code\":\"amount_too_small\"");
-        asks("refused");
+    void a_rejection_of_the_only_request_ends_the_refund() {
+        takes("rejected");
+        stripe.rejectNext("pi_rejected", "\"code\":\"amount_too_small\"");
+        asks("rejected");
 
-        assertThat(end("refused")).isEqualTo("failed amount_too_small, moved [], booked 0, reserved 0");
+        assertThat(end("rejected")).isEqualTo("failed amount_too_small, moved [], booked 0, reserved 0");
     }
 
     @Test
     void a_key_that_grew_old_before_the_decision_is_not_used_again() {
         takes("old");
         stripe.injectFaults("pi_old", Fault.REQUEST_IS_LOST);
-        stripe.onceBeforeNextReply(
-                "pi_old", () -> stripe.onceBeforeNextReply("pi_old", () -> shop.backdateSends("old", "1 DAY")));
+        stripe.onceBeforeNextResponse(
+                "pi_old", () -> stripe.onceBeforeNextResponse("pi_old", () -> shop.backdateSends("old", "1 DAY")));
         asks("old");
 
         shop.awaitState("old", "manual_review");
@@ -157,9 +157,9 @@ class StripeIT {
     }
 
     @Test
-    void an_event_before_the_reply_and_the_same_one_again_change_nothing() {
+    void an_event_before_the_response_and_the_same_one_again_change_nothing() {
         takes("early");
-        stripe.onceBeforeNextReply(
+        stripe.onceBeforeNextResponse(
                 "pi_early", () -> assertThat(tells("early", "evt_early")).isEqualTo(204));
         asks("early");
 

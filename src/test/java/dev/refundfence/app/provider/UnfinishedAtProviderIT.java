@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.Purchase;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.fake.FakeAdyen;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Payments that are still settling, and refunds that the provider refuses, cancels or forgets. Payments are of 100.00. */
+/** Payments that are still settling, and refunds that the provider rejects, cancels or forgets. Payments are of 100.00. */
 @EndToEndTest
 @Tag("slow")
 class UnfinishedAtProviderIT {
@@ -83,15 +83,15 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_refund_that_adyen_refuses_before_the_capture_is_sent_again_without_a_person() throws InterruptedException {
+    void a_refund_that_adyen_rejects_before_the_capture_is_sent_again_without_a_person() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         ((FakeAdyen) purchase.fake())
-                .refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
+                .rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
         purchase.ask(REFUND, 10_000);
         purchase.awaitSendOrStop(REFUND);
         purchase.deliver(purchase.lastEvent());
         purchase.await(
-                "the refusal",
+                "the rejection",
                 () -> purchase.refund(REFUND).text("pending_reason").contains("not_captured"));
         assertThat(page(purchase)).withFailMessage(purchase::summary).contains("Waiting for the capture");
 
@@ -107,7 +107,7 @@ class UnfinishedAtProviderIT {
     void a_refund_waits_after_a_failed_capture_at_adyen_and_its_shop_can_cancel_it() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         FakeAdyen adyen = (FakeAdyen) purchase.fake();
-        adyen.refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
+        adyen.rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
         purchase.ask(REFUND, 10_000);
         purchase.awaitSendOrStop(REFUND);
         purchase.deliver(purchase.lastEvent());
@@ -157,10 +157,10 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_refusal_in_unknown_words_has_the_payment_read() {
+    void a_rejection_in_unknown_words_has_the_payment_read() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake()
-                .onceBeforeNextReply(
+                .onceBeforeNextResponse(
                         "/v2/payments/" + purchase.id() + "/refunds",
                         () -> purchase.fake().refundInDashboard(purchase.id(), 10_000));
         purchase.ask(REFUND, 5_000);
@@ -168,7 +168,7 @@ class UnfinishedAtProviderIT {
 
         purchase.rows().awaitNothingScheduled();
 
-        assertThat(purchase.payment().text("outside_minor"))
+        assertThat(purchase.payment().text("external_minor"))
                 .as(purchase.summary())
                 .isEqualTo("10000");
         assertThat(purchase.openCases()).isEmpty();
@@ -195,7 +195,7 @@ class UnfinishedAtProviderIT {
 
         String reason = purchase.refund(REFUND).text("pending_reason");
         purchase.fake().capture(purchase.id(), 10_000, "EUR");
-        assertThat(reason).endsWith("unreadable_answer: status");
+        assertThat(reason).endsWith("unreadable_response: status");
         // A send during a later test would reset the count of Mollie's circuit breaker.
         assertThat(purchase.awaitDecision(REFUND)).isEqualTo("succeeded");
     }
@@ -217,7 +217,7 @@ class UnfinishedAtProviderIT {
     }
 
     private static String page(Purchase purchase) {
-        return RefusalScene.desk()
+        return DeclineFixture.desk()
                 .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key(REFUND))
                 .text();
     }

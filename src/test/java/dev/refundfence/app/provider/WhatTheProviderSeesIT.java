@@ -46,7 +46,7 @@ class WhatTheProviderSeesIT {
 
     @AfterEach
     void stopObserving() {
-        fake.observeRequestsAndReplies((request, reply) -> {});
+        fake.observeRequestsAndResponses((request, response) -> {});
     }
 
     @ParameterizedTest
@@ -56,12 +56,12 @@ class WhatTheProviderSeesIT {
             mollie | "order_number":"A-1001"       | "description":"A-1001: Return"
             adyen  | "reference":"A-1001/          | "merchantRefundReason":"RETURN"
             """)
-    void reason_and_order_number_arrive_and_a_refund_whose_reply_is_lost_is_still_found(
+    void reason_and_order_number_arrive_and_a_refund_whose_response_is_lost_is_still_found(
             String provider, String orderNumber, String reason) throws InterruptedException {
         fake = provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
         String payment = fake.paymentId(5_001);
         fake.capture(payment, 10_000, "EUR");
-        fake.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
+        fake.injectFaults(payment, FakeProvider.Fault.RESPONSE_IS_LOST);
         register(provider, payment);
 
         ask(payment);
@@ -116,7 +116,7 @@ class WhatTheProviderSeesIT {
     }
 
     private void observe(String payment) {
-        fake.observeRequestsAndReplies((request, reply) -> {
+        fake.observeRequestsAndResponses((request, response) -> {
             if (request.method().equals("POST") && (request.path() + request.body()).contains(payment)) {
                 requests.add(request.body());
             }

@@ -10,7 +10,7 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
@@ -178,7 +178,7 @@ final class Installation implements AutoCloseable {
 
     void register(TestRefund refund) {
         var payment = new NewPayment(refund.id(), refund.provider(), refund.id(), new Money(FULL, "EUR"));
-        await("the registration of " + refund, () -> !(client.register(payment) instanceof Registration.Refused));
+        await("the registration of " + refund, () -> !(client.register(payment) instanceof Registration.Rejected));
     }
 
     void request(TestRefund refund) {
@@ -187,7 +187,7 @@ final class Installation implements AutoCloseable {
 
     /** False if the caller should retry. Fails if the request is rejected for good. */
     static boolean isAccepted(Acceptance response) {
-        assertThat(response).isNotInstanceOfAny(Acceptance.Refused.class, Acceptance.Conflict.class);
+        assertThat(response).isNotInstanceOfAny(Acceptance.Rejected.class, Acceptance.Conflict.class);
         return response.isAccepted();
     }
 
@@ -251,7 +251,7 @@ final class Installation implements AutoCloseable {
             Waits.await()
                     .pollInterval(Duration.ofMillis(250))
                     .atMost(Duration.ofMinutes(4))
-                    .ignoreException(NoAnswerException.class)
+                    .ignoreException(NoResponseException.class)
                     .until(condition);
         } catch (ConditionTimeoutException timeout) {
             String open = query("SELECT GROUP_CONCAT(CONCAT_WS(' ', operation_key, state, pending_reason,"

@@ -3,9 +3,9 @@ package dev.refundfence.app.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -37,7 +37,7 @@ class LostRefundIT {
     private final OperatorProbe operators = new OperatorProbe(stack);
 
     @AutoClose
-    private final Shop shop = Shop.at(stack, RefusalScene.CALLER);
+    private final Shop shop = Shop.at(stack, DeclineFixture.CALLER);
 
     @Autowired
     private DataLossDetector detector;
@@ -53,7 +53,7 @@ class LostRefundIT {
 
     @Test
     void lost_full_refund_is_found_when_its_request_is_repeated() throws InterruptedException {
-        RefusalScene refund = RefusalScene.at(shop, "stripe", "lost-in-a-restore", 4_500);
+        DeclineFixture refund = DeclineFixture.at(shop, "stripe", "lost-in-a-restore", 4_500);
         refund.ask();
         shop.awaitState(refund.name(), "succeeded");
 

@@ -107,7 +107,7 @@ class RestoreIT {
         }
 
         installation.assertAllPaidOnceWithoutReview("a planned move under load");
-        assertThat(shell.runRefused(Guide.block("restore", "--data-lost"))).contains("recovery mode is not on");
+        assertThat(shell.runRejected(Guide.block("restore", "--data-lost"))).contains("recovery mode is not on");
         assertThat(installation.count("provider_controls WHERE sends_paused")).isZero();
     }
 
@@ -123,7 +123,7 @@ class RestoreIT {
         installation.routeTo(servers.spare);
 
         awaitRecoveryMode("commit_missing");
-        assertThat(shell.runRefused(Guide.block("restore", "--nothing-lost"))).contains("data was lost");
+        assertThat(shell.runRejected(Guide.block("restore", "--nothing-lost"))).contains("data was lost");
         endRecoveryModeAndRepeatRequests(loss);
         resendWebhooksAndUploadReport(loss);
         resumeAndDecideReviews(loss);
@@ -145,7 +145,7 @@ class RestoreIT {
         instance.start();
 
         awaitRecoveryMode("result_missing");
-        assertThat(shell.runRefused(Guide.block("restore", "--nothing-lost"))).contains("data was lost");
+        assertThat(shell.runRejected(Guide.block("restore", "--nothing-lost"))).contains("data was lost");
         endRecoveryModeAndRepeatRequests(loss);
         resendWebhooksAndUploadReport(loss);
         resumeAndDecideReviews(loss);
@@ -238,7 +238,7 @@ class RestoreIT {
                 .toList();
         Files.writeString(shell.folder().resolve("report.csv"), adyenReport(atAdyen));
         // The exit status is 1 because the report has open differences.
-        assertThat(shell.runRefused("./refunds settlement adyen report.csv")).contains("not_booked_yet");
+        assertThat(shell.runRejected("./refunds settlement adyen report.csv")).contains("not_booked_yet");
     }
 
     private String adyenReport(List<TestRefund> paid) {
@@ -298,7 +298,7 @@ class RestoreIT {
         if (paidAtAdyen.isEmpty()) {
             assertThat(reason).isEqualTo("data_loss");
             resolve(review, "/reviews/" + subject, Map.of("resolution", "send_again"));
-        } else if (reason.equals("hint_unproven")) {
+        } else if (reason.equals("report_unconfirmed")) {
             long outflow = Long.parseLong(
                     installation.query("SELECT id FROM outflows WHERE reference = '" + paidAtAdyen.getFirst() + "'"));
             // The list has the version of the case's refund, but this decision is about the payment.

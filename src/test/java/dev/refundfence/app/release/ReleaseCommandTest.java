@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code ./refunds release} refuses before it builds, in a repository of a few files. */
+/** What {@code ./refunds release} rejects before it builds, in a repository of a few files. */
 class ReleaseCommandTest {
     private static final String COMMIT =
             "git add -A && git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qm a && ";

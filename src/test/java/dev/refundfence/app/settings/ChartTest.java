@@ -107,7 +107,7 @@ class ChartTest {
             --set=networkPolicy.httpFrom[0].namespace=a   | httpFrom
             --set=podDisruptionBudget.minAvailable=half   | minAvailable
             """)
-    void schema_refuses_an_unknown_or_wrong_value_by_name(String argument, String name) throws Exception {
+    void schema_rejects_an_unknown_or_wrong_value_by_name(String argument, String name) throws Exception {
         assertThat(helm("template", argument)).contains("schema", name).endsWith("exit 1");
     }
 
@@ -120,7 +120,7 @@ class ChartTest {
             --set-json=networkPolicy.httpFrom=[]          | networkPolicy.httpFrom must list
             --set-json=networkPolicy.managementFrom=[]    | networkPolicy.managementFrom must list Prometheus
             """)
-    void missing_or_unsafe_value_is_refused_with_its_fix(String argument, String message) throws Exception {
+    void missing_or_unsafe_value_is_rejected_with_its_fix(String argument, String message) throws Exception {
         assertThat(helm("template", EVERY_VALUE, argument)).contains(message).endsWith("exit 1");
     }
 

@@ -296,7 +296,7 @@ class RefundsPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        // With webhooks, the operator's own polling, the look-ups of a refund that is pending for five days.
+        // With webhooks, the operator's own polling, the lookups of a refund that is pending for five days.
         "true, , 5",
         "false, , 22",
         "true, 12h, 10"
@@ -316,14 +316,14 @@ class RefundsPropertiesTest {
                 .contract()
                 .timeLimits();
 
-        int lookUps = 0;
+        int lookups = 0;
         Duration next = limits.pendingPollDelay(Duration.ZERO);
         while (next.compareTo(Duration.ofDays(5)) <= 0) {
-            lookUps++;
+            lookups++;
             next = next.plus(limits.pendingPollDelay(next));
         }
 
-        assertThat(lookUps).isEqualTo(expected);
+        assertThat(lookups).isEqualTo(expected);
     }
 
     @Test
@@ -400,7 +400,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void secret_with_a_line_break_is_refused_with_that_cause() {
+    void secret_with_a_line_break_is_rejected_with_that_cause() {
         assertThat(faults(Map.of("refunds.callers.shop.secrets[0]", "s".repeat(64) + "\n")))
                 .anySatisfy(fault -> assertThat(fault)
                         .contains("REFUNDS_CALLERS_SHOP_SECRETS_0", "line break")

@@ -52,7 +52,7 @@ class SsoPropertiesTest {
         "refunds.sso.roles.admin, it, refunds.sso.roles must name",
         "refunds.operators[0].roles, reviewer, refunds.operators[].person must be set"
     })
-    void unsafe_setting_is_refused_with_its_fix(String key, String value, String fault) {
+    void unsafe_setting_is_rejected_with_its_fix(String key, String value, String fault) {
         settings.put(key, value);
 
         assertThat(bound().validate()).singleElement().asString().contains(fault);

@@ -21,7 +21,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
-/** A setting is understood or refused. Each test changes a configuration that starts. */
+/** A setting is understood or rejected. Each test changes a configuration that starts. */
 @Tag("slow")
 class UnknownSettingsTest {
 
@@ -70,7 +70,7 @@ class UnknownSettingsTest {
         "REFUNDS_PLUGIN, REFUNDS_PLUGINS",
         "REFUND_APPROVAL_ABOVE_EUR, REFUNDS_APPROVAL_ABOVE_EUR"
     })
-    void misspelt_name_is_refused_with_the_nearest_right_one(String name, String nearest) {
+    void misspelt_name_is_rejected_with_the_nearest_right_one(String name, String nearest) {
         set(name, SECRET);
 
         assertThat(errors()).containsExactly(name + " is not a setting; the nearest one is " + nearest);
@@ -111,7 +111,7 @@ class UnknownSettingsTest {
                 "refunds.db.migration-password-file | pom.xml | must not be readable",
                 "refunds.db.password:hidden | x | refunds.db.password is not read"
             })
-    void value_that_would_be_misread_or_ignored_is_refused(String name, String value, String error) {
+    void value_that_would_be_misread_or_ignored_is_rejected(String name, String value, String error) {
         set(name, value);
 
         assertThat(errors()).singleElement().asString().contains(error).doesNotContain("hidden");

@@ -41,13 +41,13 @@ class ClosingTheDayIT {
     Path folder;
 
     @Test
-    void line_closes_a_refund_whose_reply_was_lost_and_nothing_is_sent_again() throws IOException {
+    void line_closes_a_refund_whose_response_was_lost_and_nothing_is_sent_again() throws IOException {
         capture("unheard");
-        STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.REPLY_IS_LOST);
+        STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.RESPONSE_IS_LOST);
         STRIPE.emptyNextRefundLists("pi_unheard", 1);
-        STRIPE.onceBeforeNextReply(
+        STRIPE.onceBeforeNextResponse(
                 "pi_unheard",
-                () -> STRIPE.onceBeforeNextReply("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
+                () -> STRIPE.onceBeforeNextResponse("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
         SHOP.refunds().request(new NewRefund("unheard", "pay-unheard", new Money(1500, "EUR")));
         SHOP.awaitState("unheard", "manual_review");
         Path report = report("unheard", "refund", "-15.00");
@@ -67,7 +67,7 @@ class ClosingTheDayIT {
     }
 
     @Test
-    void line_that_agrees_causes_no_look_up_and_a_return_is_confirmed_and_booked() throws IOException {
+    void line_that_agrees_causes_no_lookup_and_a_return_is_confirmed_and_booked() throws IOException {
         capture("agreed");
         SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
         SHOP.awaitState("agreed", "succeeded");

@@ -45,7 +45,7 @@ class LargeSettlementIT {
                 .with("_JAVA_OPTIONS", "-Xmx256m -Xmn64m -XX:+ExitOnOutOfMemoryError");
         for (String provider : List.of("STRIPE", "ADYEN", "PAYPAL", "LARGE")) {
             String key = "REFUNDS_PROVIDERS_" + provider + "_";
-            // Nobody answers the look-ups, so our records stay as they were seeded.
+            // Nobody answers the lookups, so our records stay as they were seeded.
             plan = plan.with(key + "TYPE", "ledger")
                     .with(key + "BASE_URL", "http://127.0.0.1:1")
                     .with(key + "SECRET", "s".repeat(32))

@@ -32,7 +32,7 @@ public final class SeededBooks implements AutoCloseable {
         this.account = account;
         String url = schema.url() + (schema.url().contains("?") ? "&" : "?") + "rewriteBatchedStatements=true";
         connection = DriverManager.getConnection(url, schema.user(), schema.password());
-        // On a busy machine a batch takes longer than the usual time-out.
+        // On a busy machine a batch takes longer than the usual timeout.
         connection.setNetworkTimeout(Runnable::run, 0);
         jobs = connection.prepareStatement("INSERT INTO refund_jobs (caller, operation_key, payment_id, provider,"
                 + " provider_account, provider_key, amount_minor, currency, state, provider_refund_id, moved_minor,"

@@ -38,7 +38,7 @@ public final class SeededDay {
         SECOND_ENTRY,
         RETURN_NOT_BOOKED,
         RETURN_BOOKED,
-        REPLY_LOST
+        RESPONSE_LOST
     }
 
     private final SampleFormat format;
@@ -144,7 +144,7 @@ public final class SeededDay {
             case SECOND_ID, SECOND_ENTRY -> "twice ID true";
             case RETURN_NOT_BOOKED -> "came_back ID true";
             case RETURN_BOOKED -> "came_back ID false";
-            case REPLY_LOST -> "not_booked_yet ID true";
+            case RESPONSE_LOST -> "not_booked_yet ID true";
             case NONE -> throw new IllegalArgumentException("no fault");
         };
     }
@@ -153,7 +153,7 @@ public final class SeededDay {
         String state = switch (fault) {
             case RETURN_LEFT_OUT, RETURN_BOOKED -> "returned";
             case FAILED_IN_BOOKS -> "failed";
-            case REPLY_LOST -> "manual_review";
+            case RESPONSE_LOST -> "manual_review";
             default -> "succeeded";
         };
         if (fault != Fault.NONE) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is read of each format, and what is refused before anything is stored. */
+/** What is read of each format, and what is rejected before anything is stored. */
 class SettlementFileCheckTest {
 
     private static final String KEY = "abcdefgh23456789";
@@ -156,11 +156,11 @@ class SettlementFileCheckTest {
             PLAIN  | succeeded           | lost                | line 2: status must be
             PLAIN  | provider_refund_id  | id                  | its header matches no known format
             """)
-    void changed_value_is_refused_with_its_line_and_column(
-            SampleFormat format, String right, String wrong, String refusal) {
+    void changed_value_is_rejected_with_its_line_and_column(
+            SampleFormat format, String right, String wrong, String rejection) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(format, FILES.get(format).replace(right, wrong)))
-                .withMessageContaining(refusal);
+                .withMessageContaining(rejection);
     }
 
     @ParameterizedTest
@@ -211,7 +211,7 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @CsvSource({"STRIPE,2", "ADYEN,1", "PAYPAL,4", "PLAIN,1"})
-    void line_that_is_there_twice_is_refused(SampleFormat format, int index) {
+    void line_that_is_there_twice_is_rejected(SampleFormat format, int index) {
         String line = FILES.get(format).lines().toList().get(index) + "\n";
 
         assertThatIllegalArgumentException()
@@ -221,7 +221,7 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void report_of_another_provider_is_refused_and_the_plain_form_is_taken_by_all(SampleFormat format)
+    void report_of_another_provider_is_rejected_and_the_plain_form_is_taken_by_all(SampleFormat format)
             throws IOException {
         SampleFormat other = format == SampleFormat.ADYEN ? SampleFormat.STRIPE : SampleFormat.ADYEN;
 
@@ -234,7 +234,7 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @EnumSource
-    void file_that_ends_within_a_row_is_refused(SampleFormat format) {
+    void file_that_ends_within_a_row_is_rejected(SampleFormat format) {
         String whole = FILES.get(format);
 
         assertThatIllegalArgumentException().isThrownBy(() -> check(format, whole.substring(0, whole.length() - 12)));
@@ -269,7 +269,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void one_refund_on_very_many_lines_is_refused() {
+    void one_refund_on_very_many_lines_is_rejected() {
         String lines = IntStream.range(0, 11)
                 .mapToObj(i -> "txn_" + i + ",refund,re_1,-1.00,eur\n")
                 .collect(Collectors.joining());

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mysql.cj.protocol.StandardSocketFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.settings.RefundsProperties.Db;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.app.startup.DatabaseStartup.DatabaseAdvice;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Transactions;
@@ -49,10 +49,10 @@ class DatabaseStartupTest {
     })
     void server_that_answers_is_not_to_be_started_and_no_password_is_printed(int error, String fix) {
         String url = "jdbc:mysql://h/refunds?password=hidden";
-        var failure = new IllegalStateException(new SQLException("refused at " + url, "HY000", error));
+        var failure = new IllegalStateException(new SQLException("rejected at " + url, "HY000", error));
 
-        assertThat(DatabaseAdvice.APPLICATION.toStartRefusal(url, failure).getMessage())
-                .contains("refused at", fix)
+        assertThat(DatabaseAdvice.APPLICATION.toStartRejection(url, failure).getMessage())
+                .contains("rejected at", fix)
                 .doesNotContain("Start it", "hidden");
     }
 
@@ -102,7 +102,7 @@ class DatabaseStartupTest {
 
         assertThat(migrateServeAndVerify)
                 .allSatisfy(command -> assertThatThrownBy(command)
-                        .isInstanceOf(StartRefusedException.class)
+                        .isInstanceOf(StartupException.class)
                         .hasMessageContaining("docs/how-to/change-over.md"));
 
         assertThat(sql.sql("SHOW TABLES").query(String.class).list()).containsExactly("flyway_schema_history");
@@ -114,13 +114,13 @@ class DatabaseStartupTest {
                 .isEqualTo(history);
     }
 
-    /** Refuses one connection whenever a test says so, as a server does that is still starting. */
-    public static final class RefusingOnce extends StandardSocketFactory {
-        static final AtomicBoolean REFUSE_NEXT = new AtomicBoolean();
+    /** Rejects one connection whenever a test says so, as a server does that is still starting. */
+    public static final class RejectingOnce extends StandardSocketFactory {
+        static final AtomicBoolean REJECT_NEXT = new AtomicBoolean();
 
         @Override
         public void beforeHandshake() throws IOException {
-            if (REFUSE_NEXT.getAndSet(false)) {
+            if (REJECT_NEXT.getAndSet(false)) {
                 throw new ConnectException("Connection refused");
             }
             super.beforeHandshake();
@@ -131,21 +131,21 @@ class DatabaseStartupTest {
     @Tag("service")
     void migration_and_every_pool_wait_for_a_database_that_is_still_starting() {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
-        String url = access.url() + "&socketFactory=" + RefusingOnce.class.getName();
+        String url = access.url() + "&socketFactory=" + RejectingOnce.class.getName();
         var settings = Map.of("db.url", url, "db.user", access.user(), "db.password", access.password());
         Db db = new Binder(new MapConfigurationPropertySource(settings)).bindOrCreate("db", Db.class);
 
-        RefusingOnce.REFUSE_NEXT.set(true);
+        RejectingOnce.REJECT_NEXT.set(true);
         DatabaseStartup.migrate(
                 url, access.migrationUser(), access.migrationPassword(), access.user(), access.password());
-        RefusingOnce.REFUSE_NEXT.set(true);
+        RejectingOnce.REJECT_NEXT.set(true);
         HikariDataSource pool = DatabaseStartup.openPoolAndCheckOrMigrate(db);
-        // Closed first, or it might use up the next refusal while it fills.
+        // Closed first, or it might use up the next rejection while it fills.
         pool.close();
-        RefusingOnce.REFUSE_NEXT.set(true);
+        RejectingOnce.REJECT_NEXT.set(true);
         DatabaseStartup.openForRequests(db, new Transactions(pool)).close();
 
-        assertThat(RefusingOnce.REFUSE_NEXT).isFalse();
+        assertThat(RejectingOnce.REJECT_NEXT).isFalse();
     }
 
     @Test

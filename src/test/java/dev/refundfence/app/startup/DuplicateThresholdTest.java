@@ -8,11 +8,11 @@ import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +30,7 @@ class DuplicateThresholdTest {
 
     @Test
     void default_threshold_sends_the_refund() {
-        assertThat(beginSend(Map.of())).isInstanceOf(BeginAnswer.Begun.class);
+        assertThat(beginSend(Map.of())).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
@@ -39,13 +39,13 @@ class DuplicateThresholdTest {
                 .satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }
 
-    private BeginAnswer beginSend(Map<String, String> settings) {
+    private BeginCallResult beginSend(Map<String, String> settings) {
         RefundsProperties properties = new Binder(new MapConfigurationPropertySource(settings))
                 .bindOrCreate("refunds", RefundsProperties.class);
         Transactions transactions = new StoreConfiguration().transactions(store.pool, event -> {}, properties);
         String payment = store.payment(10_000, "EUR");
         store.acceptances.accept(StoreFixture.request(payment, 100), new Requester.Operator("ann"));
-        var accepted = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(payment, 2_000));
+        var accepted = (IntakeResult.Accepted) store.acceptances.accept(StoreFixture.request(payment, 2_000));
         Fence fence = store.claimed(accepted.refund().jobId());
         var calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);

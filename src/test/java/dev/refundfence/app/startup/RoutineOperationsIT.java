@@ -142,7 +142,7 @@ class RoutineOperationsIT {
     void rejected_provider_credentials_are_reported() {
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "test", 1)) {
             var controls = new ProviderControls(new Transactions(pool));
-            controls.pauseAutomatically(StopReason.CREDENTIALS_REFUSED.word(), "ledger");
+            controls.pauseAutomatically(StopReason.CREDENTIALS_REJECTED.word(), "ledger");
             awaitHealth("/providerCredentials", "DOWN", "resume ledger");
 
             controls.change(

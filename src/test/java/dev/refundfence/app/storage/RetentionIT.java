@@ -39,7 +39,7 @@ class RetentionIT {
 
     @AfterEach
     void stopObserving() {
-        STRIPE.observeRequestsAndReplies((request, reply) -> {});
+        STRIPE.observeRequestsAndResponses((request, response) -> {});
     }
 
     @Test
@@ -56,9 +56,9 @@ class RetentionIT {
         PaymentScene payment = refunded("expired");
 
         OPERATORS.owner().sql("""
-                UPDATE refund_jobs refund JOIN provider_observations reply ON reply.job_id = refund.id
+                UPDATE refund_jobs refund JOIN provider_observations response ON response.job_id = refund.id
                 SET refund.content_since = refund.content_since - INTERVAL 541 DAY,
-                    reply.content_since = reply.content_since - INTERVAL 541 DAY
+                    response.content_since = response.content_since - INTERVAL 541 DAY
                 WHERE refund.caller = ? AND refund.operation_key = ?""").params(CALLER, payment.name()).update();
         PaymentRows.await(
                 () -> "the expiry of " + payment.name(),
@@ -72,7 +72,7 @@ class RetentionIT {
     void unsent_refund_is_not_erased_and_reaches_the_provider_with_its_reason() {
         PaymentScene payment = registered("unsent");
         List<String> sent = new CopyOnWriteArrayList<>();
-        STRIPE.observeRequestsAndReplies((request, reply) -> {
+        STRIPE.observeRequestsAndResponses((request, response) -> {
             if (request.method().equals("POST") && request.body().contains(payment.atStripe())) {
                 sent.add(request.body());
             }
@@ -147,7 +147,7 @@ class RetentionIT {
         return payment.client().get("/v1/refunds/" + payment.name()).body().toString();
     }
 
-    /** The provider's replies, as operators see them. */
+    /** The provider's responses, as operators see them. */
     private static List<String> payloads(PaymentScene payment) {
         return OPERATORS.get("/refunds/" + CALLER + "/" + payment.name()).body().findValuesAsString("payload");
     }

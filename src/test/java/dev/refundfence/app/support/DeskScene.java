@@ -72,13 +72,13 @@ public final class DeskScene implements AutoCloseable {
     public void wrongAmount(String key, Money amount, String reason) {
         stripe.overstateRefunds(atStripe(key), 1);
         ask(key, amount, reason);
-        // The look-up of the outflow changes the version that a decision names.
+        // The lookup of the outflow changes the version that a decision names.
         shop.await(
-                "a review after the last look-up",
+                "a review after the last lookup",
                 key,
                 () -> sql().sql("SELECT COUNT(*) FROM refund_jobs j JOIN outflows o ON o.job_id = j.id"
                                 + " WHERE j.caller = ? AND j.operation_key = ? AND j.state = 'manual_review'"
-                                + " AND o.state = 'confirmed' AND o.next_look_up_at IS NULL")
+                                + " AND o.state = 'confirmed' AND o.next_lookup_at IS NULL")
                         .params(caller, key)
                         .query(Boolean.class)
                         .single());
@@ -108,21 +108,21 @@ public final class DeskScene implements AutoCloseable {
 
     /** Declined once. */
     public void lowBalance(String key, Money amount) {
-        stripe.refuseNext(atStripe(key), "\"code\":\"balance_insufficient\"");
+        stripe.rejectNext(atStripe(key), "\"code\":\"balance_insufficient\"");
         ask(key, amount, "order cancelled");
         shop.awaitState(key, "manual_review");
     }
 
     /** Declined once, because of our account. */
-    public void refusedForNow(String key, Money amount) {
-        stripe.refuseNext(atStripe(key), "\"code\":\"account_invalid\"");
+    public void rejectedForNow(String key, Money amount) {
+        stripe.rejectNext(atStripe(key), "\"code\":\"account_invalid\"");
         ask(key, amount, "order cancelled");
         shop.awaitState(key, "manual_review");
     }
 
     /** Succeeded after a lost answer, with {@link #ARN}. */
     public void refunded(String key, Money amount, String reason) {
-        stripe.injectFaults(atStripe(key), FakeProvider.Fault.REPLY_IS_LOST);
+        stripe.injectFaults(atStripe(key), FakeProvider.Fault.RESPONSE_IS_LOST);
         ask(key, amount, reason);
         shop.awaitState(key, "succeeded");
         tell(key, "\"destination_details\":{\"type\":\"card\",\"card\":{\"reference\":\"" + ARN + "\"}},");

@@ -53,7 +53,7 @@ public @interface EndToEndTest {
 
     /** Spring would start the application only after a class's {@code @BeforeAll} methods, which already call it. */
     final class Ready implements BeforeAllCallback, BeforeEachCallback {
-        /** Many tests lose one reply each. Five such tests in a row are no outage, and no test may slow the next one down. */
+        /** Many tests lose one response each. Five such tests in a row are no outage, and no test may slow the next one down. */
         @Override
         public void beforeEach(ExtensionContext context) {
             ApplicationContext application = SpringExtension.getApplicationContext(context);

@@ -26,7 +26,7 @@ public record FaultyLedger(String caller, RestClient http) {
     /**
      * Replaces the fault plan with these faults, for this refund only.
      *
-     * @param faults each as {@code cut_reply times=1}
+     * @param faults each as {@code cut_response times=1}
      */
     public void inject(String operationKey, String... faults) {
         String key = keyOf(operationKey);
@@ -42,8 +42,8 @@ public record FaultyLedger(String caller, RestClient http) {
     public void injectRandomFaults() {
         Stream<Map<String, Object>> rare = Stream.of(
                         "answer_429",
-                        "cut_reply",
-                        // Longer than the application's read time-out.
+                        "cut_response",
+                        // Longer than the application's read timeout.
                         "delay_after ms=4000",
                         "answer_500",
                         "answer_502",
@@ -53,8 +53,8 @@ public record FaultyLedger(String caller, RestClient http) {
                         "return ms=5000",
                         "webhook_twice",
                         "webhook_late",
-                        "cut_reply on=look_up",
-                        "answer_500 on=look_up")
+                        "cut_response on=lookup",
+                        "answer_500 on=lookup")
                 .map(line -> fault(line, RARELY));
         // Keeps calls in flight whenever a process dies or stalls.
         Stream<Map<String, Object>> often = Stream.of(fault("delay_before ms=1500", OFTEN));

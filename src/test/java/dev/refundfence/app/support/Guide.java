@@ -40,7 +40,7 @@ public record Guide(Path folder, Map<String, String> variables) {
     }
 
     /** Runs commands that must fail, and returns all that they print. */
-    public String runRefused(String commands) throws IOException, InterruptedException {
+    public String runRejected(String commands) throws IOException, InterruptedException {
         Process process = shell(commands).redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as("%s%s", commands, printed).isNotZero();

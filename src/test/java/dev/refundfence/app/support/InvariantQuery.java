@@ -14,7 +14,7 @@ record InvariantQuery(String invariant, String holds, String sql) {
     private static final String JOB = "CONCAT('job ', j.id, ' (', j.caller, '/', j.operation_key, ') ";
 
     /** The call results that must be stored as an observation. */
-    private static final String REPLIES =
+    private static final String RESPONSES =
             "('succeeded', 'pending', 'failed', 'declined', 'not_found', 'ambiguous', 'mismatch')";
 
     static final List<InvariantQuery> ALL = List.of(
@@ -50,11 +50,11 @@ record InvariantQuery(String invariant, String holds, String sql) {
                             + " WHERE NOT (t.to_state <=> j.state)"),
             new InvariantQuery(
                     "I5",
-                    "every reply is stored as exactly one observation",
+                    "every response is stored as exactly one observation",
                     "SELECT CONCAT('job ', a.job_id, ' attempt ', a.attempt, ' heard ', a.outcome, ' and has ',"
                             + " COUNT(o.id), ' observations') FROM refund_attempts a LEFT JOIN provider_observations o"
                             + " ON o.job_id = a.job_id AND o.attempt = a.attempt AND o.kind IN ('send', 'lookup')"
-                            + " WHERE a.called_at IS NOT NULL AND a.outcome IN " + REPLIES
+                            + " WHERE a.called_at IS NOT NULL AND a.outcome IN " + RESPONSES
                             + " GROUP BY a.job_id, a.attempt, a.outcome HAVING COUNT(o.id) <> 1"),
             new InvariantQuery(
                     "I6",
@@ -64,7 +64,7 @@ record InvariantQuery(String invariant, String holds, String sql) {
                             + " AND b.attempt = a.attempt + 1 WHERE a.ended_as = 'taken_over' AND b.kind = 'send'"),
             new InvariantQuery(
                     "I6",
-                    "nothing is sent again before a look-up found nothing",
+                    "nothing is sent again before a lookup found nothing",
                     "SELECT CONCAT('job ', b.job_id, ' attempt ', b.attempt, ' sent again after attempt ', a.attempt)"
                             + " FROM refund_attempts a JOIN refund_attempts b ON b.job_id = a.job_id"
                             + " AND b.attempt > a.attempt AND b.kind = 'send' AND b.called_at IS NOT NULL"

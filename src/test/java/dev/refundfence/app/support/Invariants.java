@@ -21,7 +21,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Checks the invariants against our tables and the ledger's, once no refund is in progress. Two things are not visible in tables: that a
- * resend had the same bytes (the ledger refuses different ones under the same key), and I10, which tests check by running this after
+ * resend had the same bytes (the ledger rejects different ones under the same key), and I10, which tests check by running this after
  * Temporal has lost its state.
  */
 public final class Invariants {

@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public record OperatorProbe(Stack stack) {
 
     private static final String HINTS = """
-            SELECT COUNT(*) FROM (SELECT caller, payment_id, overdue FROM outflows WHERE hint IS NOT NULL AND next_look_up_at IS NOT NULL
+            SELECT COUNT(*) FROM (SELECT caller, payment_id, overdue FROM outflows WHERE hint IS NOT NULL AND next_lookup_at IS NOT NULL
                 UNION ALL SELECT caller, payment_id, overdue FROM read_requests JOIN payments USING (provider, provider_account, provider_payment_id)
             ) o WHERE NOT o.overdue""";
 
@@ -119,7 +119,7 @@ public record OperatorProbe(Stack stack) {
 
     /** How many of the payment's hints and refunds keep it from being {@linkplain #awaitRest at rest}. */
     public long inProgress(String caller, String payment) {
-        // One statement, because the end of a look-up can reopen a review.
+        // One statement, because the end of a lookup can reopen a review.
         String busy = "SELECT (" + HINTS + " AND o.caller = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
                 + " WHERE caller = ? AND payment_id = ? AND state IN ('ready', 'running') AND waits_for NOT LIKE 'held%')";
         return owner().sql(busy)

@@ -12,15 +12,15 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Receives every pause point that a refund reaches in an {@link ObservedApplication}, and replies how the thread continues. */
+/** Receives every pause point that a refund reaches in an {@link ObservedApplication}, and responses how the thread continues. */
 public final class PausePointServer implements AutoCloseable {
 
-    /** A thread that waits at a pause point for the reply {@code go} or {@code throw}. */
+    /** A thread that waits at a pause point for the response {@code go} or {@code throw}. */
     public record Arrival(long pid, String refund, String step, String point) {}
 
-    /** Chooses the reply to an arrival. It may block, which holds only that one thread. */
+    /** Chooses the response to an arrival. It may block, which holds only that one thread. */
     public interface Responder {
-        String reply(Arrival arrival) throws InterruptedException;
+        String response(Arrival arrival) throws InterruptedException;
     }
 
     private final ServerSocket server;
@@ -68,16 +68,16 @@ public final class PausePointServer implements AutoCloseable {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 String[] fields = line.split(" ", -1);
                 Arrival arrival = new Arrival(pid, fields[1], fields[2], fields[3]);
-                Thread.ofVirtual().start(() -> reply(out, fields[0], arrival));
+                Thread.ofVirtual().start(() -> response(out, fields[0], arrival));
             }
         } catch (IOException killed) {
             // Expected: tests kill the application.
         }
     }
 
-    private void reply(PrintWriter out, String number, Arrival arrival) {
+    private void response(PrintWriter out, String number, Arrival arrival) {
         try {
-            out.println(number + " " + responder.reply(arrival));
+            out.println(number + " " + responder.response(arrival));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -28,7 +28,7 @@ import org.jooq.Record;
 public record PaymentRows(String caller, String paymentId, String providerPaymentId) {
 
     /** The columns that say when the application will next work on a row. */
-    private static final Pattern SCHEDULE = Pattern.compile("(.*_)?due_at|next_run_at|next_look_up_at");
+    private static final Pattern SCHEDULE = Pattern.compile("(.*_)?due_at|next_run_at|next_lookup_at");
     /** A transition's time is compared by the check for lost commits, and an event is delivered whatever its age. */
     private static final Set<String> AGELESS_TABLES = Set.of("refund_transitions", "outbox_events");
     /** An older lease or admission would cause a takeover. */

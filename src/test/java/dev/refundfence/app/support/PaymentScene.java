@@ -135,7 +135,7 @@ public record PaymentScene(Shop shop, String caller, String name, Money captured
                 .formatted(
                         STRIPE.paidOrPendingAmounts(atStripe()),
                         payment.text("refunded_minor"),
-                        payment.text("outside_minor"),
+                        payment.text("external_minor"),
                         payment.text("refundable_minor"));
     }
 

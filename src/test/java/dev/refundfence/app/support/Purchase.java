@@ -280,7 +280,7 @@ public record Purchase(String provider, String id) {
                 .formatted(
                         refunds,
                         amount(payment.body().path("refunded_minor").asLong()),
-                        amount(payment.body().path("outside_minor").asLong()),
+                        amount(payment.body().path("external_minor").asLong()),
                         openCases().stream()
                                 .map(found -> found.path("reason").asString())
                                 .toList());

@@ -28,7 +28,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 public final class RefundProbe implements AutoCloseable {
 
     private static final Duration UNTIL_REST = Duration.ofMinutes(3);
-    /** How often to retry after a lock time-out of half a minute. */
+    /** How often to retry after a lock timeout of half a minute. */
     private static final int LOCK_RETRIES = 4;
 
     private final String caller;
@@ -61,7 +61,7 @@ public final class RefundProbe implements AutoCloseable {
      * A refund's state and history.
      *
      * @param takeovers how often it was taken over
-     * @param late how many replies were stored after their claim had ended
+     * @param late how many responses were stored after their claim had ended
      */
     public record Status(String state, int takeovers, int late) {
 

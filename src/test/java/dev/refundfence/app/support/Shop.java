@@ -144,8 +144,8 @@ public final class Shop implements AutoCloseable {
                 .list();
     }
 
-    /** Why each claim that was refused its call made none, oldest first. */
-    public List<String> refusedCalls(String operationKey) {
+    /** Why each claim that was rejected its call made none, oldest first. */
+    public List<String> rejectedCalls(String operationKey) {
         return ours.sql(
                         "SELECT CONCAT(a.kind, ' ', a.stop_reason) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
                                 + " WHERE j.caller = ? AND j.operation_key = ? AND a.called_at IS NULL ORDER BY a.attempt")
@@ -268,8 +268,8 @@ public final class Shop implements AutoCloseable {
     public void awaitIdle() {
         try {
             awaitZero("open refunds", this::open);
-        } catch (ConditionTimeoutException standstill) {
-            throw new AssertionError("still open:\n" + String.join("\n", firstOpenRefunds()), standstill);
+        } catch (ConditionTimeoutException stall) {
+            throw new AssertionError("still open:\n" + String.join("\n", firstOpenRefunds()), stall);
         }
     }
 
@@ -337,8 +337,8 @@ public final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** The number of replies that were stored after their claim had ended. */
-    public long lateReplies() {
+    /** The number of responses that were stored after their claim had ended. */
+    public long lateResponses() {
         return ours.sql("SELECT COUNT(*) FROM refund_attempts a JOIN provider_observations o ON o.job_id = a.job_id"
                         + " AND o.attempt = a.attempt AND o.received_at > a.ended_at")
                 .query(Long.class)

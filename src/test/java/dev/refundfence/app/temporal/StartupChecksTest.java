@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Durations;
 import dev.refundfence.app.recovery.RecoveryMonitor;
-import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseId;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
@@ -123,7 +123,7 @@ class StartupChecksTest {
         try (StoreFixture staging = StoreFixture.shared()) {
             assertThatThrownBy(() -> startUp(staging))
                     .isInstanceOfSatisfying(
-                            StartRefusedException.class,
+                            StartupException.class,
                             e -> assertThat(e.getExitCode()).isEqualTo(3))
                     .hasMessageContainingAll(
                             DatabaseId.read(store.transactions),
@@ -151,7 +151,7 @@ class StartupChecksTest {
         try (StoreFixture replacement = StoreFixture.shared()) {
             assertThat(startUp(replacement).cause()).isEqualTo(RecoveryCause.RESULT_MISSING);
         }
-        assertThatThrownBy(oldInstance::bindNamespace).isInstanceOf(StartRefusedException.class);
+        assertThatThrownBy(oldInstance::bindNamespace).isInstanceOf(StartupException.class);
     }
 
     @Test

@@ -42,7 +42,7 @@ class TemporalCheckTest {
                     .setChannel(server.getChannel())
                     .build());
 
-            assertThatCode(() -> new TemporalCheck(stubs, "default").prepareNamespaceOrRefuseStart())
+            assertThatCode(() -> new TemporalCheck(stubs, "default").prepareNamespaceOrRejectStart())
                     .doesNotThrowAnyException();
             stubs.shutdownNow();
         }
@@ -60,11 +60,11 @@ class TemporalCheckTest {
             // Loads the classes, so that the two calls that are compared follow each other at once.
             assertThatThrownBy(check::describeNamespace).hasMessageContaining("NOT_FOUND");
 
-            assertThatThrownBy(check::prepareNamespaceOrRefuseStart).hasMessageContaining("NOT_FOUND");
+            assertThatThrownBy(check::prepareNamespaceOrRejectStart).hasMessageContaining("NOT_FOUND");
             assertThatThrownBy(check::describeNamespace).hasMessageContaining("NOT_FOUND");
             stubs.shutdownNow();
 
-            // With equal time-outs, the earlier call would have the earlier deadline.
+            // With equal timeouts, the earlier call would have the earlier deadline.
             assertThat(calls.deadlines()).hasSize(3);
             assertThat(calls.deadlines().get(1)).isGreaterThan(calls.deadlines().get(2));
         }
@@ -94,11 +94,11 @@ class TemporalCheckTest {
             assertThat(Thread.interrupted()).isTrue();
 
             failures.add(Status.UNAVAILABLE.withCause(new UnknownHostException("temporl")));
-            assertThatThrownBy(check::prepareNamespaceOrRefuseStart)
+            assertThatThrownBy(check::prepareNamespaceOrRejectStart)
                     .hasMessageContainingAll("temporl", "TEMPORAL_ADDRESS");
 
             failures.add(Status.UNAVAILABLE.withCause(new SSLHandshakeException("unknown_ca")));
-            assertThatThrownBy(check::prepareNamespaceOrRefuseStart)
+            assertThatThrownBy(check::prepareNamespaceOrRejectStart)
                     .hasMessageContainingAll("unknown_ca", "TEMPORAL_TLS");
             stubs.shutdownNow();
         }
@@ -125,7 +125,7 @@ class TemporalCheckTest {
         }
     }
 
-    /** Simulates a loss of data. Temporal refuses runs that set an unknown attribute. */
+    /** Simulates a loss of data. Temporal rejects runs that set an unknown attribute. */
     @Test
     @Tag("service")
     void search_attributes_that_the_server_does_not_know_are_added_while_we_run() {
@@ -144,27 +144,27 @@ class TemporalCheckTest {
     @ParameterizedTest
     @EnumSource(names = {"PERMISSION_DENIED", "UNIMPLEMENTED"})
     @Tag("service")
-    void operator_service_is_needed_only_to_add_search_attributes(Status.Code refusal) {
+    void operator_service_is_needed_only_to_add_search_attributes(Status.Code rejection) {
         TemporalServer server = TemporalServer.shared();
         assumeFalse(server.isEmbedded(), "needs a real Temporal server");
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(server.address())
-                .setChannelInitializer(channel -> channel.intercept(new NoOperatorService(refusal)))
+                .setChannelInitializer(channel -> channel.intercept(new NoOperatorService(rejection)))
                 .build());
 
-        new TemporalCheck(stubs, server.namespace()).prepareNamespaceOrRefuseStart();
-        assertThatThrownBy(new TemporalCheck(stubs, newNamespace(stubs))::prepareNamespaceOrRefuseStart)
+        new TemporalCheck(stubs, server.namespace()).prepareNamespaceOrRejectStart();
+        assertThatThrownBy(new TemporalCheck(stubs, newNamespace(stubs))::prepareNamespaceOrRejectStart)
                 .hasMessageContainingAll("--name RefundState --type Keyword", "--name RefundAttempt --type Int");
-        assertThatThrownBy(new TemporalCheck(stubs, "misspelt")::prepareNamespaceOrRefuseStart)
+        assertThatThrownBy(new TemporalCheck(stubs, "misspelt")::prepareNamespaceOrRejectStart)
                 .hasMessageContaining("namespace create");
         stubs.shutdownNow();
     }
 
-    private record NoOperatorService(Status.Code refusal) implements ClientInterceptor {
+    private record NoOperatorService(Status.Code rejection) implements ClientInterceptor {
         @Override
         public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
             if (method.getFullMethodName().contains("OperatorService")) {
-                throw refusal.toStatus().asRuntimeException();
+                throw rejection.toStatus().asRuntimeException();
             }
             return next.newCall(method, options);
         }

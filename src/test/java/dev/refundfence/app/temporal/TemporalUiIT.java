@@ -129,7 +129,7 @@ class TemporalUiIT {
 
     @Test
     void shows_a_lost_response_and_refuses_to_cancel_it() {
-        stripe.injectFaults(atStripe("RMA-2"), FakeProvider.Fault.REPLY_IS_LOST);
+        stripe.injectFaults(atStripe("RMA-2"), FakeProvider.Fault.RESPONSE_IS_LOST);
         WorkflowExecution first = startRefund("RMA-2");
         awaitWaitingFor("RMA-2", "provider");
         ui.open(workflowId("RMA-2"))
@@ -148,7 +148,7 @@ class TemporalUiIT {
 
     @Test
     void shows_a_review() {
-        stripe.refuseNext(atStripe("RMA-7"), "\"code\":\"account_invalid\"");
+        stripe.rejectNext(atStripe("RMA-7"), "\"code\":\"account_invalid\"");
         startRefund("RMA-7");
         awaitWaitingFor("RMA-7", "review_fix_and_resend");
 

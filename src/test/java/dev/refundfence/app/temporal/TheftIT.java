@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.CredentialsRejectedException;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund.State;
@@ -61,15 +61,15 @@ class TheftIT {
         RefundClient impostor = clientWithThiefsSecret("victim");
         NewRefund request = new NewRefund("loot-1", "loot-1", new Money(600, "TWD"));
 
-        assertThatThrownBy(() -> impostor.register(payment("loot-1"))).isInstanceOf(CredentialsRefusedException.class);
+        assertThatThrownBy(() -> impostor.register(payment("loot-1"))).isInstanceOf(CredentialsRejectedException.class);
         assertThat(victim.refunds().register(payment("loot-1"))).isEqualTo(new Registration.Registered());
-        assertThatThrownBy(() -> impostor.request(request)).isInstanceOf(CredentialsRefusedException.class);
+        assertThatThrownBy(() -> impostor.request(request)).isInstanceOf(CredentialsRejectedException.class);
         assertThat(victim.storedRefunds("loot-1")).isZero();
 
         // This cancel must leave no tombstone, or the victim's request would not be paid.
-        assertThatThrownBy(() -> impostor.cancel("loot-1")).isInstanceOf(CredentialsRefusedException.class);
+        assertThatThrownBy(() -> impostor.cancel("loot-1")).isInstanceOf(CredentialsRejectedException.class);
         victim.refunds().request(request);
-        assertThatThrownBy(() -> impostor.status("loot-1")).isInstanceOf(CredentialsRefusedException.class);
+        assertThatThrownBy(() -> impostor.status("loot-1")).isInstanceOf(CredentialsRejectedException.class);
         assertThat(victim.refunds().await("loot-1", Duration.ofMinutes(1)).state())
                 .isEqualTo(State.SUCCEEDED);
         assertThat(victim.movedAtLedger("loot-1")).containsExactly(600L);
@@ -86,7 +86,7 @@ class TheftIT {
         Money captured = new Money(1500, "TWD");
         SharedStack.STRIPE.capture("pi_owned", captured.minor(), captured.currency());
         assertThat(victim.refunds().register(new NewPayment("loot-6", "stripe", "pi_owned", captured)))
-                .isNotInstanceOf(Registration.Refused.class);
+                .isNotInstanceOf(Registration.Rejected.class);
         assertThat(thief.register(new NewPayment("charge", "stripe", "ch_owned", captured)))
                 .asString()
                 .contains("payment_conflict")

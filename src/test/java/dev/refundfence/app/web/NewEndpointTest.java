@@ -31,7 +31,7 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** An endpoint that is written with Spring's ordinary annotations, and nothing else, is closed, strict and clear in its refusals. */
+/** An endpoint that is written with Spring's ordinary annotations, and nothing else, is closed, strict and clear in its rejections. */
 @Tag("service")
 @Tag("slow")
 class NewEndpointTest {
@@ -93,12 +93,12 @@ class NewEndpointTest {
         "/desk/login/new,  /desk/login?why=",
         "/anywhere/else,   access_denied"
     })
-    void a_handler_without_a_rule_is_denied_even_to_an_operator_with_every_role(String path, String refusal) {
+    void a_handler_without_a_rule_is_denied_even_to_an_operator_with_every_role(String path, String rejection) {
         add(path, "withoutRule");
 
         assertThat(RawRequest.call(url, "GET " + path, RawRequest.password(ANN), RawRequest.session(url, ANN)))
                 .doesNotStartWith("HTTP/1.1 200")
-                .contains(refusal);
+                .contains(rejection);
     }
 
     @Test
@@ -141,7 +141,7 @@ class NewEndpointTest {
             days=0   | days must be greater than 0
             days=x   | days must be a whole number
             """, quoteCharacter = '`')
-    void a_wrong_parameter_is_refused_by_name(String query, String detail) {
+    void a_wrong_parameter_is_rejected_by_name(String query, String detail) {
         add(PATH, "list");
 
         assertThat(RawRequest.call(url, "GET " + PATH + "?" + query, RawRequest.password(ANN)))
@@ -158,7 +158,7 @@ class NewEndpointTest {
     }
 
     @Test
-    void springs_own_refusal_gets_our_form() {
+    void springs_own_rejection_gets_our_form() {
         add(PATH, "missing");
 
         assertThat(RawRequest.call(url, "GET " + PATH, RawRequest.password(ANN)))
@@ -181,7 +181,7 @@ class NewEndpointTest {
     }
 
     private String post(Operator operator, String body) {
-        // A proxy may add a header in UTF-8, some of whose bytes the firewall would refuse if the header were read.
+        // A proxy may add a header in UTF-8, some of whose bytes the firewall would reject if the header were read.
         String city = "X-City: \u00e5\u008f\u00b0";
         try (var request = new RawRequest(
                 url, "POST " + PATH, RawRequest.password(operator), JSON, city, "Content-Length: " + body.length())) {

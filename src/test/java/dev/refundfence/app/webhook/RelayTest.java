@@ -136,8 +136,8 @@ class RelayTest {
 
     private void twoInstancesDeliver(int refunds) throws InterruptedException {
         int events = 3;
-        Set<String> refused = ConcurrentHashMap.newKeySet();
-        receiver.behaviour = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, refused) ? 500 : 204, -1);
+        Set<String> rejected = ConcurrentHashMap.newKeySet();
+        receiver.behaviour = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, rejected) ? 500 : 204, -1);
         List<Relays> instances = Stream.generate(() ->
                         new Relays(List.of(scene.relay(receiver, courier)), age -> {}, new TaskWatch(System::nanoTime)))
                 .limit(2)
@@ -155,17 +155,17 @@ class RelayTest {
             return isDone;
         });
         instances.forEach(Relays::stop);
-        assertThat(refused).isNotEmpty();
-        assertThat(receiver.ids()).hasSize(refunds * events + refused.size());
+        assertThat(rejected).isNotEmpty();
+        assertThat(receiver.ids()).hasSize(refunds * events + rejected.size());
         assertThat(numbersByRefund())
                 .hasSize(refunds)
                 .allSatisfy((refund, numbers) -> assertThat(numbers).containsExactly(1, 2, 3));
     }
 
     /** The receiver stores one event in fifty but responds with an error the first time. */
-    private static boolean isUnlucky(HttpExchange exchange, Set<String> refused) {
+    private static boolean isUnlucky(HttpExchange exchange, Set<String> rejected) {
         String id = exchange.getRequestHeaders().getFirst("webhook-id");
-        return id.hashCode() % 50 == 0 && refused.add(id);
+        return id.hashCode() % 50 == 0 && rejected.add(id);
     }
 
     /** The numbers of each refund's events in order of arrival, without repeats. */

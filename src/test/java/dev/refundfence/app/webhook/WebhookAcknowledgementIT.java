@@ -3,9 +3,9 @@ package dev.refundfence.app.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.DeclineFixture;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.RawRequest;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.Acceptance;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A webhook is acknowledged only if it was understood or stored whole, and is not refused if it would be ignored anyway. */
+/** A webhook is acknowledged only if it was understood or stored whole, and is not rejected if it would be ignored anyway. */
 @EndToEndTest
 @Tag("slow")
 class WebhookAcknowledgementIT {
@@ -69,13 +69,13 @@ class WebhookAcknowledgementIT {
             text/xml                          | <soap:Envelope><eventCode>REFUND</eventCode>       | method to JSON
             application/json                  | {"live":"false","notificationItems":[{"Notifi      | cut off
             """)
-    void adyens_webhook_in_another_format_is_refused_so_that_adyen_repeats_it(String type, String body, String cause)
+    void adyens_webhook_in_another_format_is_rejected_so_that_adyen_repeats_it(String type, String body, String cause)
             throws Exception {
         Map<String, String> headers = new HashMap<>(ADYEN.signedWebhook(body).headers());
         headers.put("content-type", type);
 
         assertThat(post("adyen", new Webhook(headers, body))).isEqualTo(400);
-        assertThat(lastRefusal("adyen")).contains(cause);
+        assertThat(lastRejection("adyen")).contains(cause);
     }
 
     @ParameterizedTest
@@ -314,7 +314,7 @@ class WebhookAcknowledgementIT {
     }
 
     private static String orphansPage() {
-        return RefusalScene.desk().open("/desk/many?cause=orphans").text();
+        return DeclineFixture.desk().open("/desk/many?cause=orphans").text();
     }
 
     private static FakeProvider fake(String provider) {
@@ -325,9 +325,9 @@ class WebhookAcknowledgementIT {
         return webhook.postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider));
     }
 
-    private static String lastRefusal(String provider) throws IOException {
+    private static String lastRejection(String provider) throws IOException {
         return Files.readAllLines(SharedStack.FOLDER.resolve("application.log")).stream()
-                .filter(line -> line.contains("A webhook for " + provider + " was refused"))
+                .filter(line -> line.contains("A webhook for " + provider + " was rejected"))
                 .toList()
                 .getLast();
     }

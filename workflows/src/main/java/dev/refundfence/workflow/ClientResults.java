@@ -2,7 +2,7 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -26,24 +26,24 @@ final class ClientResults {
 
     private ClientResults() {}
 
-    static AcceptResult toAcceptResult(AcceptAnswer answer) {
-        if (answer instanceof AcceptAnswer.Refused refused) {
+    static AcceptResult toAcceptResult(IntakeResult answer) {
+        if (answer instanceof IntakeResult.Rejected rejected) {
             return new AcceptResult(
-                    AcceptResult.REFUSED,
+                    AcceptResult.REJECTED,
                     isStored(answer) ? RefundState.FAILED.word() : null,
-                    refused.code().word(),
-                    withWorkflowFieldNames(refused.message()),
-                    refused.refundableMinor());
+                    rejected.code().word(),
+                    withWorkflowFieldNames(rejected.message()),
+                    rejected.refundableMinor());
         }
-        if (answer instanceof AcceptAnswer.Conflict conflict) {
+        if (answer instanceof IntakeResult.Conflict conflict) {
             return new AcceptResult(
                     AcceptResult.CONFLICT, null, KEY_CONFLICT_CODE, withWorkflowFieldNames(conflict.message()), null);
         }
-        if (answer instanceof AcceptAnswer.Accepted accepted) {
+        if (answer instanceof IntakeResult.Accepted accepted) {
             return new AcceptResult(
                     AcceptResult.ACCEPTED, accepted.refund().state().word(), null, null, null);
         }
-        RefundStatus storedBefore = ((AcceptAnswer.AlreadyAccepted) answer).refund();
+        RefundStatus storedBefore = ((IntakeResult.AlreadyAccepted) answer).refund();
         return new AcceptResult(
                 AcceptResult.ALREADY_ACCEPTED, storedBefore.state().word(), null, null, null);
     }
@@ -59,10 +59,10 @@ final class ClientResults {
     }
 
     /** Whether the request has a refund in the database. One that exceeds what is left is stored as a failed refund. */
-    static boolean isStored(AcceptAnswer answer) {
-        return answer instanceof AcceptAnswer.Refused refused
-                ? refused.code().isStoredAsFailedRefund()
-                : !(answer instanceof AcceptAnswer.Conflict);
+    static boolean isStored(IntakeResult answer) {
+        return answer instanceof IntakeResult.Rejected rejected
+                ? rejected.code().isStoredAsFailedRefund()
+                : !(answer instanceof IntakeResult.Conflict);
     }
 
     /** The result of a closed refund. {@code rejection} says why its request was rejected; null if this run saw no rejection. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.workflow.contract.RefundRequest;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.common.converter.DataConverter;
@@ -52,8 +52,8 @@ public final class RefundDataConverter extends DefaultDataConverter {
         mapper.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         // Write a duration as PT5S instead of 5.000000000, because operators read it in the workflow's history.
         mapper.disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
-        mapper.addMixIn(AcceptAnswer.class, TypedByName.class);
-        for (Class<?> permitted : AcceptAnswer.class.getPermittedSubclasses()) {
+        mapper.addMixIn(IntakeResult.class, TypedByName.class);
+        for (Class<?> permitted : IntakeResult.class.getPermittedSubclasses()) {
             mapper.registerSubtypes(new NamedType(permitted, permitted.getSimpleName()));
         }
         return mapper;

@@ -6,11 +6,11 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -55,7 +55,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             // If it is too late to cancel, this replaces the run and does not return.
             cancellation.cancelRefundIfRequested(key);
 
-            ClaimAnswer claim = database.claim(key, Workflow.randomUUID());
+            ClaimResult claim = database.claim(key, Workflow.randomUUID());
             RefundStatus refund = RunFailures.requireFound(key, claim);
             if (claim.fence() != null) {
                 Verdict verdict = sendOrReconcile(claim.fence(), requireNonNull(claim.permits()), refund);
@@ -94,19 +94,19 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     /** Ends the claim. Returns the refund's new status, or nothing if a newer claim has replaced ours. */
     private Optional<RefundStatus> writeResult(Fence fence, Verdict verdict) {
-        WriteAnswer written = switch (verdict) {
+        WriteResult written = switch (verdict) {
             case COMPLETE -> database.complete(fence);
             case RESCHEDULE -> database.reschedule(fence);
             case FAIL -> database.fail(fence);
             case PAID_ANOTHER_WAY -> database.closeAsPaidAnotherWay(fence);
             case MANUAL_REVIEW -> database.manualReview(fence);
-            case SUPERSEDED -> WriteAnswer.SUPERSEDED;
+            case SUPERSEDED -> WriteResult.SUPERSEDED;
         };
         if (written.newVerdict() != null) {
             // The evidence has changed since the call, for example by a webhook, so nothing was written.
             return writeResult(fence, written.newVerdict());
         }
-        if (written.result() == WriteAnswer.Result.SUPERSEDED) {
+        if (written.result() == WriteResult.Result.SUPERSEDED) {
             // Claim again at once, to learn what has become of the refund.
             wake();
         }

@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.google.protobuf.ByteString;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.ProviderFields;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
@@ -103,7 +103,7 @@ final class RequestDecoder {
     }
 
     private static ApplicationFailure invalid(String message) {
-        return RunFailures.rejection(RefusalCode.BODY_INVALID.word(), message);
+        return RunFailures.rejection(RejectionCode.BODY_INVALID.word(), message);
     }
 
     // By default, Jackson would read an amount of 12.5 as 12, and a key of 1.10 as a string.

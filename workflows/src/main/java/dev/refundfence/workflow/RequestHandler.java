@@ -3,7 +3,7 @@ package dev.refundfence.workflow;
 import static java.util.Objects.requireNonNull;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores the requests that reach a run: its input, and those of the update {@code accept}. */
 final class RequestHandler {
     // An update-with-start delivers one request twice, as the input and as the update. Both share one activity.
-    private final Map<RefundRequest, Promise<AcceptAnswer>> inProgress = new HashMap<>();
+    private final Map<RefundRequest, Promise<IntakeResult>> inProgress = new HashMap<>();
     private @Nullable AcceptResult rejection;
 
     /** Stores the run's input, unless that only names a stored refund. Throws one of {@link RunFailures} if the request is rejected. */
@@ -41,12 +41,12 @@ final class RequestHandler {
                 return key;
             }
         }
-        AcceptAnswer answer = accept(input);
+        IntakeResult answer = accept(input);
         AcceptResult result = ClientResults.toAcceptResult(answer);
         if (!ClientResults.isStored(answer)) {
             throw RunFailures.rejection(requireNonNull(result.code()), requireNonNull(result.message()));
         }
-        rejection = answer instanceof AcceptAnswer.Refused ? result : null;
+        rejection = answer instanceof IntakeResult.Rejected ? result : null;
         return requireNonNull(key);
     }
 
@@ -65,8 +65,8 @@ final class RequestHandler {
         return rejection;
     }
 
-    private AcceptAnswer accept(RefundRequest request) {
-        Promise<AcceptAnswer> answer =
+    private IntakeResult accept(RefundRequest request) {
+        Promise<IntakeResult> answer =
                 inProgress.computeIfAbsent(request, first -> Async.function(ActivityStubs.acceptStep()::accept, first));
         try {
             return answer.get();

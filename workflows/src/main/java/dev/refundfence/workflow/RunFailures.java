@@ -1,7 +1,7 @@
 package dev.refundfence.workflow;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.failure.ApplicationFailure;
@@ -53,7 +53,7 @@ final class RunFailures {
         return failure(code, message + ". This request stored no refund; an earlier one with its key is not affected.");
     }
 
-    static RefundStatus requireFound(RefundKey key, ClaimAnswer claim) {
+    static RefundStatus requireFound(RefundKey key, ClaimResult claim) {
         if (claim.refund() != null) {
             return claim.refund();
         }

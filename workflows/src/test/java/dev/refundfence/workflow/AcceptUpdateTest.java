@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -54,7 +54,7 @@ class AcceptUpdateTest {
     void reports_a_rejection_before_the_run_fails() {
         AcceptResult result = refund.startWithUpdate(RefundRequest.of("shop", refund.key, "pay-1", 1250, "euro"));
 
-        assertThat(result.answer()).isEqualTo("refused");
+        assertThat(result.answer()).isEqualTo("rejected");
         assertThat(result.message()).startsWith("currency");
         assertThat(refund.awaitFailure().getType()).isEqualTo(result.code()).isEqualTo("body_invalid");
     }
@@ -62,7 +62,7 @@ class AcceptUpdateTest {
     @Test
     void conflict_leaves_the_run_alone() {
         startQueued();
-        activities.returnOnce("accept", new AcceptAnswer.Conflict("operation_key: it already names a refund"));
+        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: it already names a refund"));
 
         AcceptResult result = update(RefundRequest.of("shop", refund.key, "pay-1", 999, "EUR"));
 

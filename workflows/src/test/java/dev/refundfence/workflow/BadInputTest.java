@@ -3,9 +3,9 @@ package dev.refundfence.workflow;
 import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_WORKFLOW_TASK_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import io.temporal.failure.ApplicationFailure;
@@ -101,7 +101,7 @@ class BadInputTest {
 
     @Test
     void conflict_fails_the_run() {
-        activities.returnOnce("accept", new AcceptAnswer.Conflict("operation_key: it already names a refund"));
+        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: it already names a refund"));
         refund.start();
 
         assertFails("operation_key_conflict", "operationKey: it already names a refund");
@@ -111,7 +111,7 @@ class BadInputTest {
     void stored_rejection_is_a_failed_refund() {
         activities.returnOnce(
                 "accept",
-                new AcceptAnswer.Refused(RefusalCode.EXCEEDS_REFUNDABLE, "amount_minor: only 5.00 EUR are left"));
+                new IntakeResult.Rejected(RejectionCode.EXCEEDS_REFUNDABLE, "amount_minor: only 5.00 EUR are left"));
         activities.store(Statuses.closed(RefundState.FAILED, "exceeds_refundable"));
         refund.start();
 

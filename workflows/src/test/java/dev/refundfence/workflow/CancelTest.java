@@ -9,7 +9,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
 import dev.refundfence.workflow.contract.RefundView;
@@ -104,7 +104,7 @@ class CancelTest {
     void cancel_after_the_send_is_too_late() throws IOException {
         RefundStatus pending = Statuses.ready(NextAction.RECONCILE, Duration.ofHours(1));
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "pending as re_1"));
-        activities.returnOnce("reschedule", new WriteAnswer(WriteAnswer.Result.APPLIED, pending, "reconcile", null));
+        activities.returnOnce("reschedule", new WriteResult(WriteResult.Result.APPLIED, pending, "reconcile", null));
         activities.returnOnce("cancel", CancelResult.TOO_LATE);
         refund.start();
         refund.awaitSleep();

@@ -2,15 +2,15 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
@@ -92,9 +92,9 @@ final class FakeActivities implements RefundActivities {
                 "no connection", "DatabaseUnavailable", null, Duration.ofMillis(600));
     }
 
-    static ClaimAnswer notClaimed(RefundStatus status) {
-        return new ClaimAnswer(
-                status.state().isClosed() ? ClaimAnswer.Result.CLOSED : ClaimAnswer.Result.NOT_DUE,
+    static ClaimResult notClaimed(RefundStatus status) {
+        return new ClaimResult(
+                status.state().isClosed() ? ClaimResult.Result.CLOSED : ClaimResult.Result.NOT_DUE,
                 status,
                 null,
                 null,
@@ -116,14 +116,14 @@ final class FakeActivities implements RefundActivities {
     }
 
     @Override
-    public AcceptAnswer accept(RefundRequest request) {
-        if (RefundRequestValidator.parse(request) instanceof RefundRequestValidator.Refused invalid) {
-            return new AcceptAnswer.Refused(invalid.code(), invalid.message());
+    public IntakeResult accept(RefundRequest request) {
+        if (RefundRequestValidator.parse(request) instanceof RefundRequestValidator.Rejected invalid) {
+            return new IntakeResult.Rejected(invalid.code(), invalid.message());
         }
         requests.add(request);
         return requests.size() == 1
-                ? new AcceptAnswer.Accepted(row, "key-1", Instant.EPOCH)
-                : new AcceptAnswer.AlreadyAccepted(row);
+                ? new IntakeResult.Accepted(row, "key-1", Instant.EPOCH)
+                : new IntakeResult.AlreadyAccepted(row);
     }
 
     @Override
@@ -146,13 +146,13 @@ final class FakeActivities implements RefundActivities {
     }
 
     @Override
-    public ClaimAnswer claim(RefundKey key, UUID claimId) {
+    public ClaimResult claim(RefundKey key, UUID claimId) {
         if (!Duration.ZERO.equals(row.dueIn())) {
             return notClaimed(row);
         }
         RefundStatus claimed = Statuses.running(row.nextAction(), endedClaims.get() + 1, lease);
-        return new ClaimAnswer(
-                ClaimAnswer.Result.CLAIMED,
+        return new ClaimResult(
+                ClaimResult.Result.CLAIMED,
                 claimed,
                 new Fence(claimed.jobId(), claimed.attempt(), claimId),
                 new Permits("ledger", 1),
@@ -171,37 +171,37 @@ final class FakeActivities implements RefundActivities {
     }
 
     @Override
-    public WriteAnswer complete(Fence fence) {
+    public WriteResult complete(Fence fence) {
         return write(Statuses.succeeded(Statuses.AMOUNT));
     }
 
     /** Schedules a lookup in 100 ms. The next claim finds it due. */
     @Override
-    public WriteAnswer reschedule(Fence fence) {
-        WriteAnswer written = write(Statuses.ready(NextAction.RECONCILE, Duration.ofMillis(100)));
+    public WriteResult reschedule(Fence fence) {
+        WriteResult written = write(Statuses.ready(NextAction.RECONCILE, Duration.ofMillis(100)));
         row = Statuses.due(NextAction.RECONCILE);
         return written;
     }
 
     @Override
-    public WriteAnswer fail(Fence fence) {
+    public WriteResult fail(Fence fence) {
         return write(Statuses.closed(RefundState.FAILED, "card_closed"));
     }
 
     @Override
-    public WriteAnswer closeAsPaidAnotherWay(Fence fence) {
+    public WriteResult closeAsPaidAnotherWay(Fence fence) {
         return write(Statuses.closed(RefundState.PAID_ANOTHER_WAY, "dispute_lost"));
     }
 
     @Override
-    public WriteAnswer manualReview(Fence fence) {
+    public WriteResult manualReview(Fence fence) {
         return write(Statuses.inReview());
     }
 
-    private WriteAnswer write(RefundStatus status) {
+    private WriteResult write(RefundStatus status) {
         row = status;
         endedClaims.incrementAndGet();
-        return new WriteAnswer(
-                WriteAnswer.Result.APPLIED, status, status.state().word(), null);
+        return new WriteResult(
+                WriteResult.Result.APPLIED, status, status.state().word(), null);
     }
 }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.StoredRefundInput;
@@ -102,7 +102,7 @@ class RefundWorkflowTest {
     @Test
     void follows_a_changed_verdict() throws IOException {
         activities.returnOnce("send", new CallReport(Verdict.FAIL, "declined"));
-        activities.returnOnce("fail", WriteAnswer.verdictChanged(Verdict.COMPLETE));
+        activities.returnOnce("fail", WriteResult.verdictChanged(Verdict.COMPLETE));
         refund.start();
 
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
@@ -126,7 +126,7 @@ class RefundWorkflowTest {
     @Test
     void superseded_write_claims_again() {
         activities.during("complete", () -> activities.store(Statuses.closed(RefundState.RETURNED)));
-        activities.returnOnce("complete", WriteAnswer.SUPERSEDED);
+        activities.returnOnce("complete", WriteResult.SUPERSEDED);
         refund.start();
 
         assertThat(refund.awaitResult().state()).isEqualTo("returned");

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.client.Acceptance;
-import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.CredentialsRejectedException;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.services.TemporalServer;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RequestSigner;
@@ -86,16 +86,16 @@ class TemporalRefundClientTest {
 
     @Test
     void reports_a_conflict() {
-        activities.returnOnce("accept", new AcceptAnswer.Conflict("operation_key: it already names a refund"));
+        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: it already names a refund"));
 
         assertThat(client.request(request)).isInstanceOf(Acceptance.Conflict.class);
     }
 
     @Test
     void wrong_signature_throws() {
-        activities.returnOnce("accept", new AcceptAnswer.Refused(RefusalCode.SIGNATURE_INVALID, "signature: wrong"));
+        activities.returnOnce("accept", new IntakeResult.Rejected(RejectionCode.SIGNATURE_INVALID, "signature: wrong"));
 
-        assertThatThrownBy(() -> client.request(request)).isInstanceOf(CredentialsRefusedException.class);
+        assertThatThrownBy(() -> client.request(request)).isInstanceOf(CredentialsRejectedException.class);
     }
 
     @Test
@@ -163,7 +163,7 @@ class TemporalRefundClientTest {
                     HttpClient.newHttpClient());
 
             assertThatThrownBy(() -> impatient.request(request))
-                    .isInstanceOf(NoAnswerException.class)
+                    .isInstanceOf(NoResponseException.class)
                     .hasCauseInstanceOf(TimeoutException.class)
                     .hasMessageContaining("no refund worker answered");
         }

@@ -4,7 +4,7 @@ import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_TIMER_STARTED;
 import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.failure.ApplicationFailure;
@@ -35,7 +35,7 @@ class TimeSkippingTest {
         activities.store(Statuses.inReview());
         refund.start();
         refund.awaitSleep();
-        activities.returnOnce("claim", new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null));
+        activities.returnOnce("claim", new ClaimResult(ClaimResult.Result.NOT_FOUND, null, null, null));
 
         temporal.sleep(Duration.ofHours(23));
         assertThat(activities.calls).containsExactly("accept", "claim");

@@ -9,7 +9,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,7 @@ class WaitTest {
         // The write reports a failure, but operators have reopened the refund by the time the run sees that.
         activities.returnOnce("send", new CallReport(Verdict.FAIL, "declined"));
         activities.returnOnce(
-                "fail", new WriteAnswer(WriteAnswer.Result.APPLIED, Statuses.closed(RefundState.FAILED), "fail", null));
+                "fail", new WriteResult(WriteResult.Result.APPLIED, Statuses.closed(RefundState.FAILED), "fail", null));
         activities.during("send", refund::wake);
         refund.start();
 

@@ -11,7 +11,7 @@ public sealed interface Acceptance {
     record Accepted() implements Acceptance {}
 
     /**
-     * The same refund was accepted earlier, perhaps by a first try of this call whose reply was lost. Or its key was cancelled before
+     * The same refund was accepted earlier, perhaps by a first try of this call whose response was lost. Or its key was cancelled before
      * this request arrived. {@link RefundClient#status} shows what became of it.
      */
     record AlreadyAccepted() implements Acceptance {}
@@ -34,10 +34,10 @@ public sealed interface Acceptance {
      * @param message says in English what is wrong and how to fix it
      * @param refundable what was left of the payment when the key was first rejected; null unless the code is {@code exceeds_refundable}
      */
-    record Refused(String code, String message, @Nullable Money refundable) implements Acceptance {
+    record Rejected(String code, String message, @Nullable Money refundable) implements Acceptance {
 
         /** A rejection that names no balance. */
-        public Refused(String code, String message) {
+        public Rejected(String code, String message) {
             this(code, message, null);
         }
     }
@@ -54,14 +54,14 @@ public sealed interface Acceptance {
     }
 
     /**
-     * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is safer: after {@link Refused} a
+     * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is safer: after {@link Rejected} a
      * caller might request the money again under a new key.
      */
     static Acceptance fromErrorCode(String code, String message) {
         return fromErrorCode(code, message, null);
     }
 
-    /** As above, with {@link Refused#refundable}. */
+    /** As above, with {@link Rejected#refundable}. */
     static Acceptance fromErrorCode(String code, String message, @Nullable Money refundable) {
         if (code.equals("operation_key_conflict")) {
             return new Conflict(message);
@@ -78,6 +78,6 @@ public sealed interface Acceptance {
                 "amount_invalid",
                 "balance_changed",
                 "exceeds_refundable");
-        return permanent.contains(code) ? new Refused(code, message, refundable) : new Deferred(code, message);
+        return permanent.contains(code) ? new Rejected(code, message, refundable) : new Deferred(code, message);
     }
 }

@@ -8,7 +8,7 @@ public enum Cancellation {
      */
     CANCELLED,
     /** Too late: the payment provider may have taken the refund. */
-    ALREADY_BEGUN,
+    ALREADY_SENT,
     /** The refund already has an outcome other than cancelled, such as succeeded or failed. */
     ALREADY_CLOSED,
     /** The service is processing the refund right now, or it may be paid already. Nothing was changed; try again in a few seconds. */

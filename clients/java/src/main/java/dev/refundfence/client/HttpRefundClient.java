@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link RefundClient} over the signed HTTP API (docs/how-to/http-api.md). A call that gets no answer, or is asked to wait, is repeated
- * with the same idempotency key and a new signature until the time-out. Each request carries the thread's {@link TraceParent}. Thread-safe;
+ * with the same idempotency key and a new signature until the timeout. Each request carries the thread's {@link TraceParent}. Thread-safe;
  * create one and share it.
  */
 public final class HttpRefundClient implements RefundClient {
@@ -46,7 +46,7 @@ public final class HttpRefundClient implements RefundClient {
     private final Signer signer;
     private final Duration timeout;
 
-    /** Creates a client with a time-out of 30 seconds for each call, retries included. */
+    /** Creates a client with a timeout of 30 seconds for each call, retries included. */
     public HttpRefundClient(URI address, String caller, String secret) {
         this(address, caller, secret, DEFAULT_TIMEOUT, HttpClient.newHttpClient());
     }
@@ -77,11 +77,11 @@ public final class HttpRefundClient implements RefundClient {
     @Override
     public Registration register(NewPayment payment) {
         String path = "/v1/payments/" + PaymentIds.toPathSegment(payment.paymentId());
-        Reply reply = call("PUT", path, null, toJson(paymentBody(payment)));
-        if (reply.isSuccessFor("payment_id", payment.paymentId())) {
-            return reply.status() == 201 ? new Registration.Registered() : new Registration.AlreadyRegistered();
+        Response response = call("PUT", path, null, toJson(paymentBody(payment)));
+        if (response.isSuccessFor("payment_id", payment.paymentId())) {
+            return response.status() == 201 ? new Registration.Registered() : new Registration.AlreadyRegistered();
         }
-        return Registration.fromErrorCode(reply.requireRefusalCode(), reply.detail());
+        return Registration.fromErrorCode(response.requireRejectionCode(), response.detail());
     }
 
     private static Map<String, @Nullable Object> paymentBody(NewPayment payment) {
@@ -122,17 +122,17 @@ public final class HttpRefundClient implements RefundClient {
      * while sends are paused. The service cuts the wait to its {@code refunds.max-wait}. A part of a second counts as a whole one.
      */
     @Override
-    public RefundAnswer requestAndWait(NewRefund refund, Duration atMost) {
-        Reply reply = post(refund, atMost.isNegative() ? Duration.ZERO : atMost);
-        Acceptance acceptance = toAcceptance(refund, reply);
+    public RefundOutcome requestAndWait(NewRefund refund, Duration atMost) {
+        Response response = post(refund, atMost.isNegative() ? Duration.ZERO : atMost);
+        Acceptance acceptance = toAcceptance(refund, response);
         try {
-            return new RefundAnswer(acceptance, acceptance.isAccepted() ? Refund.fromJson(reply.body()) : null);
+            return new RefundOutcome(acceptance, acceptance.isAccepted() ? Refund.fromJson(response.body()) : null);
         } catch (IllegalArgumentException unreadable) {
-            return new RefundAnswer(acceptance, null);
+            return new RefundOutcome(acceptance, null);
         }
     }
 
-    private Reply post(NewRefund refund, Duration wait) {
+    private Response post(NewRefund refund, Duration wait) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("payment_id", refund.paymentId());
         body.put("payment", refund.payment() == null ? null : paymentBody(refund.payment()));
@@ -161,90 +161,91 @@ public final class HttpRefundClient implements RefundClient {
                         .build();
     }
 
-    private static Acceptance toAcceptance(NewRefund refund, Reply reply) {
-        if (reply.isSuccessFor("operation_key", refund.key())) {
-            return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
+    private static Acceptance toAcceptance(NewRefund refund, Response response) {
+        if (response.isSuccessFor("operation_key", refund.key())) {
+            return response.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
         }
-        String code = reply.requireRefusalCode();
-        Money refundable = JsonFields.parse(reply.body())
+        String code = response.requireRejectionCode();
+        Money refundable = JsonFields.parse(response.body())
                 .optionalMoney("refundable_minor", refund.amount().currency());
-        return Acceptance.fromErrorCode(code, reply.detail(), refundable);
+        return Acceptance.fromErrorCode(code, response.detail(), refundable);
     }
 
     @Override
     public Optional<Refund> status(String key) {
         JsonFields.requireValidId("key", key);
-        Reply reply = call("GET", REFUNDS_PATH + "/" + key, null, new byte[0]);
-        if (reply.errorCode().equals("not_found")) {
+        Response response = call("GET", REFUNDS_PATH + "/" + key, null, new byte[0]);
+        if (response.errorCode().equals("not_found")) {
             return Optional.empty();
         }
-        if (!reply.isSuccessFor("operation_key", key)) {
-            throw reply.toNoAnswerException();
+        if (!response.isSuccessFor("operation_key", key)) {
+            throw response.toNoAnswerException();
         }
         try {
-            return Optional.of(Refund.fromJson(reply.body()));
+            return Optional.of(Refund.fromJson(response.body()));
         } catch (IllegalArgumentException unreadable) {
-            throw new NoAnswerException("the refund is unreadable: " + unreadable.getMessage(), unreadable);
+            throw new NoResponseException("the refund is unreadable: " + unreadable.getMessage(), unreadable);
         }
     }
 
     @Override
     public OutcomePage outcomes(@Nullable String cursor) {
         String query = cursor == null ? "" : "?cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
-        Reply reply = call("GET", "/v1/outcomes" + query, null, new byte[0]);
-        if (reply.status() != 200) {
-            throw reply.toNoAnswerException();
+        Response response = call("GET", "/v1/outcomes" + query, null, new byte[0]);
+        if (response.status() != 200) {
+            throw response.toNoAnswerException();
         }
         try {
-            return OutcomePage.fromJson(reply.body());
+            return OutcomePage.fromJson(response.body());
         } catch (IllegalArgumentException unreadable) {
-            throw new NoAnswerException("the outcomes are unreadable: " + unreadable.getMessage(), unreadable);
+            throw new NoResponseException("the outcomes are unreadable: " + unreadable.getMessage(), unreadable);
         }
     }
 
     @Override
     public Cancellation cancel(String key) {
         JsonFields.requireValidId("key", key);
-        Reply reply = call("POST", REFUNDS_PATH + "/" + key + "/cancel", null, new byte[0]);
-        if (reply.isSuccessFor("operation_key", key)) {
+        Response response = call("POST", REFUNDS_PATH + "/" + key + "/cancel", null, new byte[0]);
+        if (response.isSuccessFor("operation_key", key)) {
             return Cancellation.CANCELLED;
         }
-        return switch (reply.errorCode()) {
-            case "already_begun" -> Cancellation.ALREADY_BEGUN;
+        return switch (response.errorCode()) {
+            case "already_sent" -> Cancellation.ALREADY_SENT;
             case "already_closed" -> Cancellation.ALREADY_CLOSED;
             case "in_progress" -> Cancellation.IN_PROGRESS;
 
-            default -> throw reply.toNoAnswerException();
+            default -> throw response.toNoAnswerException();
         };
     }
 
-    private Reply call(String method, String path, @Nullable String key, byte[] body) {
+    private Response call(String method, String path, @Nullable String key, byte[] body) {
         return call(() -> signedRequest(method, path, key, body), timeout);
     }
 
     /**
-     * Sends a request, and retries it until the time-out. Each try takes a new request from the supplier, because the
+     * Sends a request, and retries it until the timeout. Each try takes a new request from the supplier, because the
      * service accepts a signature only once.
      */
-    private Reply call(Supplier<HttpRequest> request, Duration timeout) {
+    private Response call(Supplier<HttpRequest> request, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
         try {
             for (long backoff = FIRST_BACKOFF_MILLIS; ; backoff = Math.min(2 * backoff, MAX_BACKOFF_MILLIS)) {
-                NoAnswerException failure;
+                NoResponseException failure;
                 long wait = backoff;
                 try {
-                    Reply reply = sendOnce(request.get(), end - System.nanoTime());
-                    if (reply.errorCode().startsWith("signature_")) {
-                        throw new CredentialsRefusedException(caller, reply.errorCode() + ": " + reply.detail());
+                    Response response = sendOnce(request.get(), end - System.nanoTime());
+                    if (response.errorCode().startsWith("signature_")) {
+                        throw new CredentialsRejectedException(caller, response.errorCode() + ": " + response.detail());
                     }
-                    if (!reply.isRetryable()) {
-                        return reply;
+                    if (!response.isRetryable()) {
+                        return response;
                     }
-                    failure = reply.toNoAnswerException();
-                    wait = Math.max(backoff, TimeUnit.SECONDS.toMillis(reply.retryAfterSeconds()));
+                    failure = response.toNoAnswerException();
+                    wait = Math.max(backoff, TimeUnit.SECONDS.toMillis(response.retryAfterSeconds()));
                 } catch (ExecutionException | TimeoutException e) {
-                    failure = new NoAnswerException(
-                            "no reply from " + address + " (" + Objects.requireNonNullElse(e.getCause(), e) + ")", e);
+                    failure = new NoResponseException(
+                            "no response from " + address + " (" + Objects.requireNonNullElse(e.getCause(), e) + ")",
+                            e);
                 }
                 if (TimeUnit.MILLISECONDS.toNanos(wait) >= end - System.nanoTime()) {
                     throw failure;
@@ -253,7 +254,7 @@ public final class HttpRefundClient implements RefundClient {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NoAnswerException("interrupted", e);
+            throw new NoResponseException("interrupted", e);
         }
     }
 
@@ -278,13 +279,13 @@ public final class HttpRefundClient implements RefundClient {
 
     // Waits on a future, because HttpRequest.timeout ends with the response's headers and would not cover a body that
     // stalls.
-    private Reply sendOnce(HttpRequest request, long nanos)
+    private Response sendOnce(HttpRequest request, long nanos)
             throws ExecutionException, TimeoutException, InterruptedException {
         CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
         try {
             HttpResponse<String> response = sent.get(nanos, TimeUnit.NANOSECONDS);
             String retryAfter = response.headers().firstValue("Retry-After").orElse("");
-            return new Reply(
+            return new Response(
                     address,
                     response.statusCode(),
                     response.body(),
@@ -307,7 +308,7 @@ public final class HttpRefundClient implements RefundClient {
      * An HTTP response. It may come from a proxy, so a status alone proves nothing: only a JSON body with the service's
      * fields counts as an answer.
      */
-    private record Reply(URI address, int status, String body, long retryAfterSeconds) {
+    private record Response(URI address, int status, String body, long retryAfterSeconds) {
 
         boolean isSuccessFor(String idField, String expectedId) {
             return (status == 200 || status == 201) && textFieldOrEmpty(idField).equals(expectedId);
@@ -327,7 +328,7 @@ public final class HttpRefundClient implements RefundClient {
             return status >= 400 ? textFieldOrEmpty("code") : "";
         }
 
-        String requireRefusalCode() {
+        String requireRejectionCode() {
             if (errorCode().isEmpty() || errorCode().equals("not_found")) {
                 throw toNoAnswerException();
             }
@@ -338,7 +339,7 @@ public final class HttpRefundClient implements RefundClient {
             return textFieldOrEmpty("detail");
         }
 
-        NoAnswerException toNoAnswerException() {
+        NoResponseException toNoAnswerException() {
             String problem =
                     errorCode().isEmpty() ? ", not from the refund service" : " " + errorCode() + ": " + detail();
             // A proxy's 5xx usually means an outage, not a wrong address.
@@ -346,7 +347,7 @@ public final class HttpRefundClient implements RefundClient {
                     errorCode().isEmpty() ? status < 500 : errorCode().equals("not_found");
             String advice = ". Check that " + address
                     + " is the address of Refund Fence, without /v1 (in Spring Boot: refund-fence.url)";
-            return new NoAnswerException("HTTP " + status + problem + (mayBeWrongAddress ? advice : ""), null);
+            return new NoResponseException("HTTP " + status + problem + (mayBeWrongAddress ? advice : ""), null);
         }
 
         private String textFieldOrEmpty(String name) {

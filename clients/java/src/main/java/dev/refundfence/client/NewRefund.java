@@ -127,7 +127,7 @@ public record NewRefund(
 
     /**
      * A copy with these fields for the payment's provider, such as {@code Map.of("reverse_transfer", true)} at Stripe. The provider's page
-     * lists its fields. The service refuses another name or type as {@code body_invalid}.
+     * lists its fields. The service rejects another name or type as {@code body_invalid}.
      *
      * @throws IllegalArgumentException unless each value is a boolean, a string, an integer, a long, or a list or map of these
      */

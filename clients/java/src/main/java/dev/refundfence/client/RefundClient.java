@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>The key</b> is the idempotency key of one decision to refund. Create it when the refund is decided, commit it with that decision,
  * and only then call this client. A retry after a crash then requests the same refund, where a new key would request another.
  *
- * <p><b>Every method may be repeated.</b> Each throws {@link NoAnswerException} if it cannot learn the result, and
- * {@link CredentialsRefusedException} if the caller's name or secret is wrong. After either, call it again with the same arguments. A
+ * <p><b>Every method may be repeated.</b> Each throws {@link NoResponseException} if it cannot learn the result, and
+ * {@link CredentialsRejectedException} if the caller's name or secret is wrong. After either, call it again with the same arguments. A
  * malformed key throws {@link IllegalArgumentException}. Implementations are thread-safe.
  */
 public interface RefundClient {
@@ -24,44 +24,44 @@ public interface RefundClient {
     /**
      * Registers a captured payment, so that it can be refunded. A repeat with a higher amount registers a further capture, and a repeat
      * that lists more refunds made by other systems adds those. A repeat never lowers the amount and never removes a refund. Throws
-     * {@link NoAnswerException} also if the service needs data from the payment provider, which does not answer.
+     * {@link NoResponseException} also if the service needs data from the payment provider, which does not answer.
      */
     Registration register(NewPayment payment);
 
-    /** Registers {@link NewRefund#payment}, if set, and requests the refund. Waits until it is stored or refused, not until it is paid. */
+    /** Registers {@link NewRefund#payment}, if set, and requests the refund. Waits until it is stored or rejected, not until it is paid. */
     Acceptance request(NewRefund refund);
 
     /**
      * As {@link #request}, and then waits for the provider's first answer, so that the result has the refund's state and the provider's id.
-     * A repeat waits too. Once the refund is accepted, a time-out or a failure only ends the wait, and throws nothing.
+     * A repeat waits too. Once the refund is accepted, a timeout or a failure only ends the wait, and throws nothing.
      *
      * <p>This default, which the client through Temporal uses, returns at once for a refund that is held, in review or answered already.
      * Otherwise it waits as {@link #await} does, and so for the whole time if sends are paused or the provider leaves the refund pending.
      * An interrupt ends that wait, and stays set.
      *
-     * @param atMost how long to wait, in addition to the client's own time-out for each call
+     * @param atMost how long to wait, in addition to the client's own timeout for each call
      */
-    default RefundAnswer requestAndWait(NewRefund refund, Duration atMost) {
+    default RefundOutcome requestAndWait(NewRefund refund, Duration atMost) {
         Acceptance acceptance = request(refund);
         if (!acceptance.isAccepted()) {
-            return new RefundAnswer(acceptance, null);
+            return new RefundOutcome(acceptance, null);
         }
         Refund seen = null;
         try {
             seen = status(refund.key()).orElseThrow();
             if (seen.state().isClosed() || seen.providerRefundId() != null || seen.waitReason() != null) {
-                return new RefundAnswer(acceptance, seen);
+                return new RefundOutcome(acceptance, seen);
             }
             try {
-                return new RefundAnswer(acceptance, await(refund.key(), atMost));
+                return new RefundOutcome(acceptance, await(refund.key(), atMost));
             } catch (TimeoutException stillOpen) {
-                return new RefundAnswer(acceptance, status(refund.key()).orElseThrow());
+                return new RefundOutcome(acceptance, status(refund.key()).orElseThrow());
             }
-        } catch (NoAnswerException | CredentialsRefusedException | NoSuchElementException unreadable) {
-            return new RefundAnswer(acceptance, seen);
+        } catch (NoResponseException | CredentialsRejectedException | NoSuchElementException unreadable) {
+            return new RefundOutcome(acceptance, seen);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new RefundAnswer(acceptance, seen);
+            return new RefundOutcome(acceptance, seen);
         }
     }
 

@@ -16,18 +16,18 @@ public sealed interface Registration {
      * @param code a stable error code, such as {@code provider_unknown} (docs/reference/errors.md)
      * @param message says in English what is wrong and how to fix it
      */
-    record Refused(String code, String message) implements Registration {}
+    record Rejected(String code, String message) implements Registration {}
 
     /**
      * Maps one of the service's error codes to a result.
      *
-     * @throws NoAnswerException for {@code provider_unavailable}, because nothing is wrong with the payment and a
+     * @throws NoResponseException for {@code provider_unavailable}, because nothing is wrong with the payment and a
      *     repeat may succeed
      */
     static Registration fromErrorCode(String code, String message) {
         if (code.equals("provider_unavailable")) {
-            throw new NoAnswerException(code + ": " + message, null);
+            throw new NoResponseException(code + ": " + message, null);
         }
-        return new Refused(code, message);
+        return new Rejected(code, message);
     }
 }

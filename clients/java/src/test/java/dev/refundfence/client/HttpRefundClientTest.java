@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replies that the real service does not give on request. {@code RefundClientsIT} tests the client against that service. */
+/** Responses that the real service does not give on request. {@code RefundClientsIT} tests the client against that service. */
 class HttpRefundClientTest {
 
     private static final String SECRET = "s".repeat(32);
@@ -37,18 +37,18 @@ class HttpRefundClientTest {
     private final List<Headers> requests = new CopyOnWriteArrayList<>();
     private HttpServer server;
 
-    /** Each reply is a status, a blank and a body; {@code cut} closes the connection instead. */
-    private HttpRefundClient answeredWith(String... replies) throws IOException {
+    /** Each response is a status, a blank and a body; {@code cut} closes the connection instead. */
+    private HttpRefundClient answeredWith(String... responses) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
                 exchange.getRequestBody().readAllBytes();
                 requests.add(exchange.getRequestHeaders());
-                String reply = replies[requests.size() - 1];
-                if (!reply.equals("cut")) {
-                    exchange.getResponseHeaders().add("Retry-After", reply.startsWith("429") ? "3600" : "0");
-                    exchange.sendResponseHeaders(Integer.parseInt(reply.substring(0, 3)), 0);
-                    exchange.getResponseBody().write(reply.substring(4).getBytes(StandardCharsets.UTF_8));
+                String response = responses[requests.size() - 1];
+                if (!response.equals("cut")) {
+                    exchange.getResponseHeaders().add("Retry-After", response.startsWith("429") ? "3600" : "0");
+                    exchange.sendResponseHeaders(Integer.parseInt(response.substring(0, 3)), 0);
+                    exchange.getResponseBody().write(response.substring(4).getBytes(StandardCharsets.UTF_8));
                 }
             }
         });
@@ -83,7 +83,7 @@ class HttpRefundClientTest {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         var impatient = new HttpRefundClient(address, "shop", SECRET, Duration.ZERO, HttpClient.newHttpClient());
 
-        RefundAnswer answer = impatient.requestAndWait(REQUEST, Duration.ofMinutes(2));
+        RefundOutcome answer = impatient.requestAndWait(REQUEST, Duration.ofMinutes(2));
 
         assertThat(answer.refund().providerRefundId()).isEqualTo("re_1");
         assertThat(requests)
@@ -96,10 +96,10 @@ class HttpRefundClientTest {
     @Test
     void a_retry_after_the_end_of_the_wait_does_not_wait_again() throws IOException {
         // The pause before the retry is longer than this wait.
-        RefundAnswer answer =
+        RefundOutcome answer =
                 answeredWith("cut", "200 {\"operation_key\":\"key\"}").requestAndWait(REQUEST, Duration.ofMillis(50));
 
-        assertThat(answer).isEqualTo(new RefundAnswer(new Acceptance.AlreadyAccepted(), null));
+        assertThat(answer).isEqualTo(new RefundOutcome(new Acceptance.AlreadyAccepted(), null));
         assertThat(requests.get(1).getFirst("Prefer")).isNull();
     }
 
@@ -114,12 +114,12 @@ class HttpRefundClientTest {
                 "404 <html>",
                 "429 {\"code\":\"rate_limited\"}"
             })
-    void a_reply_that_is_no_answer_of_the_service_decides_nothing(String reply) throws IOException {
-        RefundClient client = answeredWith(reply, reply, reply);
+    void a_response_that_is_no_answer_of_the_service_decides_nothing(String response) throws IOException {
+        RefundClient client = answeredWith(response, response, response);
 
-        assertThatThrownBy(() -> client.request(REQUEST)).isInstanceOf(NoAnswerException.class);
-        assertThatThrownBy(() -> client.status("key")).isInstanceOf(NoAnswerException.class);
-        assertThatThrownBy(() -> client.cancel("key")).isInstanceOf(NoAnswerException.class);
+        assertThatThrownBy(() -> client.request(REQUEST)).isInstanceOf(NoResponseException.class);
+        assertThatThrownBy(() -> client.status("key")).isInstanceOf(NoResponseException.class);
+        assertThatThrownBy(() -> client.cancel("key")).isInstanceOf(NoResponseException.class);
     }
 
     @Test
@@ -159,12 +159,12 @@ class HttpRefundClientTest {
 
         assertThat(client.request(REQUEST)).isEqualTo(new Acceptance.Deferred("provider_unavailable", "why"));
         assertThatThrownBy(() -> client.register(new NewPayment("stripe", "pi_1")))
-                .isInstanceOf(NoAnswerException.class)
+                .isInstanceOf(NoResponseException.class)
                 .hasMessageStartingWith("provider_unavailable");
     }
 
     @Test
-    void a_refusal_that_is_newer_than_this_client_is_not_final() throws IOException {
+    void a_rejection_that_is_newer_than_this_client_is_not_final() throws IOException {
         assertThat(answeredWith("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
                         .request(REQUEST))
                 .isEqualTo(new Acceptance.Deferred("new_rule", "why"));
@@ -190,7 +190,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void bad_input_is_refused_by_its_field_and_personal_data_is_not_printed() {
+    void bad_input_is_rejected_by_its_field_and_personal_data_is_not_printed() {
         assertThatThrownBy(() -> new NewRefund("a key", "pay", REQUEST.amount()))
                 .hasMessageStartingWith("key must be");
         assertThatThrownBy(() -> new NewRefund("key", "pay", new Money(0, "EUR")))

@@ -47,10 +47,10 @@ class CleanStartTest {
         fake.cancel("unknown");
         fake.dispute("order-1001");
         fake.pauseSends(true);
-        fake.loseNextReply();
+        fake.loseNextResponse();
         fake.setProviderDown(true);
         fake.setServiceDown(true);
-        fake.refuseCredentials(true);
+        fake.rejectCredentials(true);
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.refundfence.spring;
 
 import dev.refundfence.client.Acceptance;
-import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.CredentialsRejectedException;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
@@ -59,9 +59,9 @@ final class Delivery {
                 case Outbox.KIND_FEED -> readFeed(claim);
                 default -> sendOrPollRefund(claim, OutboxJson.parseRefund(claim.body()));
             }
-        } catch (CredentialsRefusedException refused) {
-            handleNoAnswer(claim, String.valueOf(refused.getMessage()));
-        } catch (NoAnswerException noAnswer) {
+        } catch (CredentialsRejectedException rejected) {
+            handleNoAnswer(claim, String.valueOf(rejected.getMessage()));
+        } catch (NoResponseException noAnswer) {
             handleNoAnswer(claim, noAnswer.reason());
         } catch (RuntimeException | Error e) {
             LOG.error("{} failed, and is tried again", claim.label(), e);
@@ -86,16 +86,16 @@ final class Delivery {
 
     private void sendRegistration(Claim claim) {
         Registration answer = client.register(OutboxJson.parsePayment(claim.body()));
-        if (answer instanceof Registration.Refused refused) {
-            markRefusedAndBackOff(claim, refused.code() + ": " + refused.message());
+        if (answer instanceof Registration.Rejected rejected) {
+            markRejectedAndBackOff(claim, rejected.code() + ": " + rejected.message());
             // These requests are not sent until the registration is corrected.
             for (Outbox.WaitingRefund waiting : outbox.waitingRefunds(claim.paymentId())) {
                 notifyIfNewRejection(
                         waiting.attempt(),
                         new Rejection(
                                 OutboxJson.parseRefund(waiting.body()),
-                                refused.code(),
-                                "payment: " + refused.message()));
+                                rejected.code(),
+                                "payment: " + rejected.message()));
             }
         } else {
             outbox.inRelayTransaction(() -> outbox.markDelivered(claim, null, null));
@@ -133,14 +133,14 @@ final class Delivery {
         Acceptance answer;
         try {
             answer = client.request(request);
-        } catch (CredentialsRefusedException rejected) {
+        } catch (CredentialsRejectedException rejected) {
             recordProblemAndBackOff(claim, String.valueOf(rejected.getMessage()));
             return;
         }
         Optional<Refund> stored;
         try {
             stored = client.status(request.key());
-        } catch (NoAnswerException | CredentialsRefusedException unreadable) {
+        } catch (NoResponseException | CredentialsRejectedException unreadable) {
             // For example, Temporal is reachable but refund-fence.url is wrong.
             recordProblemAndBackOff(claim, "cannot read its status: " + unreadable.getMessage());
             return;
@@ -153,17 +153,18 @@ final class Delivery {
             markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
             handleRejection(claim, new Rejection(request, "operation_key_conflict", conflict.message()), true);
-        } else if (answer instanceof Acceptance.Refused refused
-                && refused.code().equals("operation_key_cancelled")) {
+        } else if (answer instanceof Acceptance.Rejected rejected
+                && rejected.code().equals("operation_key_cancelled")) {
             // The client through Temporal has confirmed this code over HTTP.
             notifyOfOutcome(claim, cancelledRefund(request), null);
-        } else if (answer instanceof Acceptance.Refused refused) {
-            handleRejection(claim, new Rejection(request, refused.code(), refused.message()), true);
+        } else if (answer instanceof Acceptance.Rejected rejected) {
+            handleRejection(claim, new Rejection(request, rejected.code(), rejected.message()), true);
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (request.payment() == null && deferred.code().equals("payment_unknown")) {
                 outbox.markRegistrationsUndelivered(request.paymentId());
             }
-            // The payment in the request may be wrong. Marking the row as refused lets the application replace it under
+            // The payment in the request may be wrong. Marking the row as rejected lets the application replace it
+            // under
             // the same key. Until then the row is still retried.
             boolean mayBeWrong = request.payment() != null
                     && Set.of("payment_unknown", "provider_unknown").contains(deferred.code());
@@ -177,7 +178,7 @@ final class Delivery {
     private void handleRejection(Claim claim, Rejection rejection, boolean mayBeReplaced) {
         String problem = rejection.code() + ": " + rejection.message();
         if (mayBeReplaced) {
-            markRefusedAndBackOff(claim, problem);
+            markRejectedAndBackOff(claim, problem);
         } else {
             recordProblemAndBackOff(claim, problem);
         }
@@ -228,8 +229,8 @@ final class Delivery {
         }
         boolean isStored = answer instanceof Acceptance.Accepted
                 || answer instanceof Acceptance.AlreadyAccepted
-                || (answer instanceof Acceptance.Refused refused
-                        && refused.code().equals(stored.failureCode()));
+                || (answer instanceof Acceptance.Rejected rejected
+                        && rejected.code().equals(stored.failureCode()));
         if (request.all()) {
             return isStored;
         }
@@ -304,8 +305,8 @@ final class Delivery {
         outbox.scheduleRetry(claim, problem, false, backoff(claim));
     }
 
-    private void markRefusedAndBackOff(Claim claim, String problem) {
-        LOG.error("{} is refused; correct it under the same key or id: {}", claim.label(), problem);
+    private void markRejectedAndBackOff(Claim claim, String problem) {
+        LOG.error("{} is rejected; correct it under the same key or id: {}", claim.label(), problem);
         outbox.scheduleRetry(claim, problem, true, backoff(claim));
     }
 

@@ -47,7 +47,7 @@ final class EventEndpoint {
         try {
             verifier.verify(body, headers);
         } catch (WebhookVerificationException forged) {
-            LOG.warn("An event is refused: check refund-fence.events-secret and the clock ({})", forged.getMessage());
+            LOG.warn("An event is rejected: check refund-fence.events-secret and the clock ({})", forged.getMessage());
             return ServerResponse.status(HttpStatus.UNAUTHORIZED).build();
         }
         if (OutboxJson.parseObject(body).get("data") instanceof Map<?, ?> data

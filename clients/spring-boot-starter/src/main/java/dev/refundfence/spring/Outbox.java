@@ -43,7 +43,7 @@ final class Outbox {
             + " urgent = (urgent OR last_notified_outcome IS NOT NULL) WHERE kind = 'refund' AND name = ?";
 
     // A refund is not sent while its payment has an undelivered registration. That registration may raise the captured
-    // amount, or declare that an older system has already paid this very refund. A refused registration blocks the
+    // amount, or declare that an older system has already paid this very refund. A rejected registration blocks the
     // refund too, because the payment's id may then name another payment.
     private static final String SELECT_NEXT_DUE_ROW = """
             SELECT kind, name, payment_id, body, traceparent, delivered, last_notified_outcome, attempt, waiting_since, created_at FROM refund_outbox o
@@ -89,8 +89,8 @@ final class Outbox {
         }
     }
 
-    /** One registration of a payment. {@code refused} is true if Refund Fence has refused it. */
-    record PaymentRow(String name, String body, boolean refused) {}
+    /** One registration of a payment. {@code rejected} is true if Refund Fence has rejected it. */
+    record PaymentRow(String name, String body, boolean rejected) {}
 
     /** An undelivered refund request. {@code attempt} is its row's fencing token. */
     record WaitingRefund(String body, long attempt) {}
@@ -185,9 +185,9 @@ final class Outbox {
 
     /**
      * Inserts a row in the application's transaction, and returns the body that is now stored. An existing row of that kind and name is
-     * replaced only if Refund Fence has refused it, or if it is undelivered and Refund Fence has refused its payment's registration.
+     * replaced only if Refund Fence has rejected it, or if it is undelivered and Refund Fence has rejected its payment's registration.
      */
-    String addOrReplaceRefused(String kind, String name, String paymentId, String body, boolean urgent) {
+    String addOrReplaceRejected(String kind, String name, String paymentId, String body, boolean urgent) {
         requireTransactionOnRelayTable();
         String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
         // Adding an identical row again must take no lock, or it could deadlock: a RefundListener's transaction may
@@ -211,24 +211,24 @@ final class Outbox {
                     now,
                     now);
         }
-        boolean waitsForRefusedPayment = !jdbc.queryForList(
+        boolean waitsForRejectedPayment = !jdbc.queryForList(
                         "SELECT 1 FROM refund_outbox o JOIN refund_outbox p ON p.kind = 'payment' AND p.payment_id = o.payment_id"
-                                + " WHERE o.kind = ? AND o.name = ? AND p.refused",
+                                + " WHERE o.kind = ? AND o.name = ? AND p.rejected",
                         kind,
                         name)
                 .isEmpty();
         // Replacing a refund's body is safe: its idempotency key stays, so at most one of the two requests is paid.
         jdbc.update(
-                "UPDATE refund_outbox SET payment_id = ?, body = ?, urgent = ?, refused = FALSE, last_rejection_code = NULL,"
+                "UPDATE refund_outbox SET payment_id = ?, body = ?, urgent = ?, rejected = FALSE, last_rejection_code = NULL,"
                         + " attempt = attempt + 1, due_at = ?"
-                        + " WHERE kind = ? AND name = ? AND (refused OR (? AND NOT delivered))",
+                        + " WHERE kind = ? AND name = ? AND (rejected OR (? AND NOT delivered))",
                 paymentId,
                 body,
                 urgent,
                 now,
                 kind,
                 name,
-                waitsForRefusedPayment);
+                waitsForRejectedPayment);
         // FOR UPDATE reads the latest committed row, even one that is newer than this transaction's snapshot.
         return Objects.requireNonNull(jdbc.queryForObject(read + " FOR UPDATE", String.class, kind, name));
     }
@@ -236,14 +236,14 @@ final class Outbox {
     /** The payment's registrations, as the application's transaction sees them. Takes no lock. */
     List<PaymentRow> paymentRows(String paymentId) {
         return jdbc.query(
-                "SELECT name, body, refused FROM refund_outbox WHERE kind = 'payment' AND payment_id = ?",
+                "SELECT name, body, rejected FROM refund_outbox WHERE kind = 'payment' AND payment_id = ?",
                 (row, number) -> new PaymentRow(row.getString(1), row.getString(2), row.getBoolean(3)),
                 paymentId);
     }
 
-    /** Deletes this payment registration in the application's transaction, if it is still marked as refused by Refund Fence. */
-    void deleteIfRefused(PaymentRow row) {
-        jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND refused", row.name());
+    /** Deletes this payment registration in the application's transaction, if it is still marked as rejected by Refund Fence. */
+    void deleteIfRejected(PaymentRow row) {
+        jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND rejected", row.name());
     }
 
     /**
@@ -268,7 +268,7 @@ final class Outbox {
             List<String> names = jdbc.queryForList(SELECT_REGISTRATIONS_THAT_HOLD_URGENT_REFUNDS, String.class, dueBy);
             // A rejected registration is retried at once, so that the listeners learn why the new refund waits.
             names.forEach(name -> jdbc.update(
-                    "UPDATE refund_outbox SET urgent = TRUE, due_at = CASE WHEN refused THEN 0 ELSE due_at END"
+                    "UPDATE refund_outbox SET urgent = TRUE, due_at = CASE WHEN rejected THEN 0 ELSE due_at END"
                             + " WHERE kind = 'payment' AND name = ?",
                     name));
             return !names.isEmpty();
@@ -316,7 +316,7 @@ final class Outbox {
         long now = now();
         return 1
                 == jdbc.update(
-                        "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, last_notified_outcome = ?, problem = NULL, waiting_since = NULL,"
+                        "UPDATE refund_outbox SET delivered = TRUE, rejected = FALSE, last_notified_outcome = ?, problem = NULL, waiting_since = NULL,"
                                 + " urgent = (urgent AND ?), due_at = ?, finished_at = ?" + WHERE_CLAIM_IS_CURRENT,
                         lastNotifiedOutcome,
                         lastNotifiedOutcome == null,
@@ -355,22 +355,22 @@ final class Outbox {
     /** Records only that Refund Fence has stored the row's request. The claim stays current. */
     void markStored(Claim claim) {
         inRelayTransaction(() -> jdbc.update(
-                "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE" + WHERE_CLAIM_IS_CURRENT,
+                "UPDATE refund_outbox SET delivered = TRUE, rejected = FALSE" + WHERE_CLAIM_IS_CURRENT,
                 claim.kind(),
                 claim.name(),
                 claim.attempt()));
     }
 
     /**
-     * Records why the attempt failed and when to try again, unless the row was claimed again or changed since this claim. {@code refused}
-     * means that the request itself is wrong, so that {@link #addOrReplaceRefused} may replace it.
+     * Records why the attempt failed and when to try again, unless the row was claimed again or changed since this claim. {@code rejected}
+     * means that the request itself is wrong, so that {@link #addOrReplaceRejected} may replace it.
      */
-    void scheduleRetry(Claim claim, String problem, boolean refused, Duration dueIn) {
+    void scheduleRetry(Claim claim, String problem, boolean rejected, Duration dueIn) {
         long now = now();
         inRelayTransaction(() -> jdbc.update(
-                "UPDATE refund_outbox SET refused = refused OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"
+                "UPDATE refund_outbox SET rejected = rejected OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"
                         + WHERE_CLAIM_IS_CURRENT,
-                refused,
+                rejected,
                 problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH)),
                 now,
                 now + dueIn.toMillis(),

@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * <p>To cancel a refund, call {@code RefundClient.cancel}. That is safe while its request still waits in the outbox: the request is then
  * stored as cancelled, and the listeners receive that outcome.
  *
- * <p>A repeat with the same values does nothing. A refund's key may be reused with other values only if Refund Fence has refused the first
+ * <p>A repeat with the same values does nothing. A refund's key may be reused with other values only if Refund Fence has rejected the first
  * request as invalid. Once a row is deleted ({@code refund-fence.outbox.retention}), only Refund Fence recognises a repeat, and it still
  * pays nothing twice. Thread-safe.
  */
@@ -39,22 +39,22 @@ public final class Refunds {
     /**
      * Registers a captured payment, a further capture of it, or more refunds of it that other systems have made ("earlier refunds"). No
      * refund of the payment is sent until Refund Fence has received all its committed registrations. A registration that the service has
-     * refused is replaced by this one.
+     * rejected is replaced by this one.
      *
      * @throws KeyReusedException if this id was registered for another payment at the provider, or in another currency
      */
     public void register(NewPayment payment) {
         outbox.requireTransactionOnRelayTable();
         List<Outbox.PaymentRow> before = outbox.paymentRows(payment.paymentId());
-        boolean allRefused = before.stream().allMatch(Outbox.PaymentRow::refused);
+        boolean allRejected = before.stream().allMatch(Outbox.PaymentRow::rejected);
         for (Outbox.PaymentRow row : before) {
             NewPayment other = OutboxJson.parsePayment(row.body());
             boolean isSame = other.isSameAtProviderAs(payment);
-            if (!row.refused() && !isSame) {
+            if (!row.rejected() && !isSame) {
                 throw new KeyReusedException("payment " + payment.paymentId() + " is already registered as " + other);
             }
-            if (row.refused() && (isSame || allRefused) && mayReplaceRefused(payment, other)) {
-                outbox.deleteIfRefused(row);
+            if (row.rejected() && (isSame || allRejected) && mayReplaceRejected(payment, other)) {
+                outbox.deleteIfRejected(row);
             }
         }
         // The row's name is a hash of its body, so each different registration of a payment gets its own row and none
@@ -69,14 +69,14 @@ public final class Refunds {
     }
 
     /**
-     * Whether the new registration may replace the refused one: it must differ, and list refunds of other systems if the refused one does.
-     * Example: a registration says that an old system has paid 30.00 under the key return-1, and is refused for a wrong date. If a
+     * Whether the new registration may replace the rejected one: it must differ, and list refunds of other systems if the rejected one does.
+     * Example: a registration says that an old system has paid 30.00 under the key return-1, and is rejected for a wrong date. If a
      * registration without that refund replaced it, a request with the key return-1 would pay the 30.00 again.
      */
-    private static boolean mayReplaceRefused(NewPayment payment, NewPayment refused) {
-        return !payment.equals(refused)
+    private static boolean mayReplaceRejected(NewPayment payment, NewPayment rejected) {
+        return !payment.equals(rejected)
                 && (!payment.earlierRefunds().isEmpty()
-                        || refused.earlierRefunds().isEmpty());
+                        || rejected.earlierRefunds().isEmpty());
     }
 
     /** As {@link #request(NewRefund)}, without reason and metadata. */
@@ -108,7 +108,7 @@ public final class Refunds {
     }
 
     private String addRowAndWakeRelay(String kind, String name, String paymentId, String body, boolean urgent) {
-        String stored = outbox.addOrReplaceRefused(kind, name, paymentId, body, urgent);
+        String stored = outbox.addOrReplaceRejected(kind, name, paymentId, body, urgent);
         // Wakes the relay after the commit. Without this it would find the row at its next poll, within a second.
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

@@ -12,8 +12,8 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     traceparent           VARCHAR(55)  NULL,
     -- Whether Refund Fence has stored the registration or request.
     delivered             BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- Whether Refund Fence has refused it without storing anything. The row may then be replaced by a corrected one.
-    refused               BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- Whether Refund Fence has rejected it without storing anything. The row may then be replaced by a corrected one.
+    rejected               BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The outcome that was last passed to the RefundListeners, such as 'SUCCEEDED 30.00 EUR'.
     last_notified_outcome VARCHAR(255) NULL,
     -- The code of the rejection that was last passed to them, such as 'payment_unknown'.

@@ -6,7 +6,7 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     body                  TEXT         NOT NULL,
     traceparent           VARCHAR(55)  NULL,
     delivered             BOOLEAN      NOT NULL DEFAULT FALSE,
-    refused               BOOLEAN      NOT NULL DEFAULT FALSE,
+    rejected               BOOLEAN      NOT NULL DEFAULT FALSE,
     last_notified_outcome VARCHAR(255) NULL,
     last_rejection_code   VARCHAR(64)  NULL,
     attempt               BIGINT       NOT NULL DEFAULT 0,

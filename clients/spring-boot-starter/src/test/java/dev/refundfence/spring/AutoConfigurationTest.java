@@ -6,7 +6,7 @@ import static org.springframework.boot.health.contributor.Status.UP;
 
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
 import dev.refundfence.core.Money;
@@ -86,7 +86,7 @@ class AutoConfigurationTest {
                 .withPropertyValues("refund-fence.transport=temporal", "refund-fence.timeout=1m")
                 .run(context -> assertThatThrownBy(
                                 () -> context.getBean(RefundClient.class).request(refund))
-                        .isInstanceOf(NoAnswerException.class)
+                        .isInstanceOf(NoResponseException.class)
                         .hasStackTraceContaining("the shop's API key was asked for"));
     }
 

@@ -57,7 +57,7 @@ class OutboxOnMysqlTest extends OutboxSuite {
             outbox.addFeedIfMissing();
 
             outbox.scheduleRetry(
-                    outbox.claim(outbox.now(), Duration.ofMinutes(1)), "refused", false, Duration.ofSeconds(5));
+                    outbox.claim(outbox.now(), Duration.ofMinutes(1)), "rejected", false, Duration.ofSeconds(5));
 
             jdbc.execute("SET timestamp = 1000000004");
             assertThat(outbox.claim(outbox.now(), Duration.ZERO)).isNull();

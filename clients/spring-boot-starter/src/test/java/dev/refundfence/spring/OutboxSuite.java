@@ -8,7 +8,7 @@ import com.standardwebhooks.Webhook;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.TraceParent;
@@ -92,7 +92,7 @@ abstract class OutboxSuite {
                         traceOfRequest = TraceParent.current();
                     }
                     if (method.getName().equals("status") && isStatusUnreachable) {
-                        throw new NoAnswerException("HTTP 502", null);
+                        throw new NoResponseException("HTTP 502", null);
                     }
                     try {
                         return method.invoke(method.getDeclaringClass() == Object.class ? this : service, arguments);
@@ -227,7 +227,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void refunds_wait_visibly_while_the_service_is_down_and_a_lost_reply_pays_once() {
+    void refunds_wait_visibly_while_the_service_is_down_and_a_lost_response_pays_once() {
         relay.drain();
         service.setServiceDown(true);
         request("one", 30);
@@ -239,7 +239,7 @@ abstract class OutboxSuite {
         assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
 
         service.setServiceDown(false);
-        service.loseNextReply();
+        service.loseNextResponse();
         relay.drain();
         relay.drain();
 
@@ -254,13 +254,13 @@ abstract class OutboxSuite {
 
     @Test
     void a_wrong_secret_or_clock_is_visible_leaves_the_shop_in_service_and_loses_nothing() {
-        service.refuseCredentials(true);
+        service.rejectCredentials(true);
         request("one", 30);
         relay.drain();
         assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
-        assertThat(problems()).asString().contains("refuses the signature");
+        assertThat(problems()).asString().contains("rejects the signature");
 
-        service.refuseCredentials(false);
+        service.rejectCredentials(false);
         relay.drain();
 
         assertThat(heard()).containsExactly("one SUCCEEDED");
@@ -361,13 +361,13 @@ abstract class OutboxSuite {
         request("one", 30);
         processDueRows();
         service.returnRefund("one");
-        service.refuseCredentials(true);
+        service.rejectCredentials(true);
         pass(Duration.ofMinutes(1));
         processDueRows();
-        assertThat(problems()).singleElement().asString().contains("feed outcomes", "refuses the signature");
+        assertThat(problems()).singleElement().asString().contains("feed outcomes", "rejects the signature");
 
-        service.refuseCredentials(false);
-        service.loseNextReply();
+        service.rejectCredentials(false);
+        service.loseNextResponse();
         liveFor(Duration.ofMinutes(6));
 
         assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED");
@@ -426,7 +426,7 @@ abstract class OutboxSuite {
         delivery.processRow(outbox.claim(outbox.now(), Duration.ZERO));
         Outbox.Claim afterFeed = outbox.claim(outbox.now(), Duration.ZERO);
         assertThat(afterFeed.name()).isEqualTo("one");
-        service.loseNextReply();
+        service.loseNextResponse();
         delivery.processRow(afterFeed);
         pass(Duration.ofMinutes(1));
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'feed'");
@@ -479,7 +479,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_stored_refusal_is_heard_as_failed_and_any_other_is_a_problem() {
+    void a_stored_rejection_is_heard_as_failed_and_any_other_is_a_problem() {
         request("too-much", 101);
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));
@@ -599,7 +599,7 @@ abstract class OutboxSuite {
     @Test
     void wrong_secret_backs_off() {
         processDueRows();
-        service.refuseCredentials(true);
+        service.rejectCredentials(true);
         request("one", 30);
 
         liveFor(Duration.ofMinutes(11));
@@ -672,7 +672,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void only_a_request_that_was_refused_as_wrong_can_be_corrected() {
+    void only_a_request_that_was_rejected_as_wrong_can_be_corrected() {
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));
         relay.drain();
@@ -739,7 +739,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void earlier_refunds_that_are_refused_hold_refunds_back_until_other_earlier_refunds_replace_them() {
+    void earlier_refunds_that_are_rejected_hold_refunds_back_until_other_earlier_refunds_replace_them() {
         commit(() -> refunds.register(withEarlier("old", 300)));
         request("old", 30);
         relay.drain();

@@ -173,13 +173,13 @@ class SendsOrThrowsTest {
                 try {
                     shop.bean(Refunds.class).request(key, "pay", new Money(100, "EUR"));
                     result.set("returned");
-                } catch (IllegalTransactionStateException refused) {
+                } catch (IllegalTransactionStateException rejected) {
                     result.set("thrown");
                 } catch (RuntimeException other) {
                     result.set(other.getClass().getSimpleName());
                 }
             });
-        } catch (NestedTransactionNotSupportedException refusedBySpring) {
+        } catch (NestedTransactionNotSupportedException rejectedBySpring) {
             result.set("thrown");
         }
 

@@ -17,7 +17,7 @@ public final class BaselineMain {
         NaiveWorkflow.startWorker(new BaselineSteps(), design == Design.LOCAL);
         BenchHttp.serve(
                 Integer.parseInt(environmentVariable("MANAGEMENT_SERVER_PORT")),
-                health -> BenchHttp.reply(health, 200, "{\"status\":\"UP\"}"));
+                health -> BenchHttp.respond(health, 200, "{\"status\":\"UP\"}"));
     }
 
     static String environmentVariable(String name) {

@@ -109,7 +109,7 @@ final class BenchHttp {
         server.start();
     }
 
-    static void reply(HttpExchange exchange, int status, String json) throws IOException {
+    static void respond(HttpExchange exchange, int status, String json) throws IOException {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", JSON_TYPE);

@@ -204,15 +204,15 @@ final class Benchmark {
     }
 
     /**
-     * Kills each contender while it awaits the provider's replies, restarts it, and counts the refunds that it pays a second time. All
-     * recover at once, because recovery is mostly waiting for time-outs and its duration is not measured.
+     * Kills each contender while it awaits the provider's responses, restarts it, and counts the refunds that it pays a second time. All
+     * recover at once, because recovery is mostly waiting for timeouts and its duration is not measured.
      */
     private void measureCrashRecovery(Report report) throws Exception {
         for (LoadGenerator load : generators) {
             load.killWithCallsInFlight(CALLS_IN_FLIGHT_AT_KILL);
             servers.progress.say(load.design + ": killed with " + CALLS_IN_FLIGHT_AT_KILL + " calls in flight");
         }
-        servers.progress.say("restarting, and waiting for time-outs and leases");
+        servers.progress.say("restarting, and waiting for timeouts and leases");
         generators.forEach(load -> load.contender.worker.launch());
         for (LoadGenerator load : generators) {
             report.add(load.design, load.awaitRecoveryAndCountDuplicates(CALLS_IN_FLIGHT_AT_KILL));

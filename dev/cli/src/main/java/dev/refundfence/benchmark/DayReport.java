@@ -68,12 +68,12 @@ record DayReport(
                 + row("refunds a second, with the single ones", "", round(paid / refunds.seconds(), 1))
                 + row("share of what Stripe allows", "90 % or more", round(share(paid, refunds), 0) + " %")
                 + row("requests a refund", "", round((double) refundCalls.size() / paid, 2))
-                + row("requests refused", "", describeRefusals(refundCalls))
+                + row("requests rejected", "", describeRejections(refundCalls))
                 + row("processors busy", "", round(100 * refunds.cpuLoad(), 0) + " %")
                 + row("**single refunds** reach Stripe after, median", "", round(singleWaits.median(), 1) + " s")
                 + row("slowest", "within 3 s", round(singleWaits.percentile(100), 1) + " s")
                 + row("**the sale**, until the last refund", "", round(sale.seconds(), 1) + " s")
-                + row("requests refused after ten seconds", "under 10 %", describeRefusals(saleCalls))
+                + row("requests rejected after ten seconds", "under 10 %", describeRejections(saleCalls))
                 + row("**paid twice**", "0", "" + money.paidTwice())
                 + row("**unpaid**", "0", "" + money.unpaid())
                 + row("**needed a person**", "0", "" + money.reviewsAndCases())
@@ -99,9 +99,9 @@ record DayReport(
         return 100.0 * requests / (endpointLimit * period.seconds());
     }
 
-    private static String describeRefusals(List<Call> calls) {
-        long refused = calls.stream().filter(Call::isRefused).count();
-        return round(100.0 * refused / calls.size(), 1) + " % (" + refused + " of " + calls.size() + ")";
+    private static String describeRejections(List<Call> calls) {
+        long rejected = calls.stream().filter(Call::isRejected).count();
+        return round(100.0 * rejected / calls.size(), 1) + " % (" + rejected + " of " + calls.size() + ")";
     }
 
     private static String round(double value, int decimals) {
@@ -110,7 +110,7 @@ record DayReport(
 
     private static Map<String, Long> countAnsweredByEndpoint(List<Call> calls) {
         return calls.stream()
-                .filter(call -> !call.isRefused())
+                .filter(call -> !call.isRejected())
                 .collect(Collectors.groupingBy(Call::endpoint, TreeMap::new, Collectors.counting()));
     }
 

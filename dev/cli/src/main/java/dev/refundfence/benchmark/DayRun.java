@@ -201,10 +201,10 @@ final class DayRun {
         return waits;
     }
 
-    /** Stripe refuses a second refund of a whole payment, so each further send that it has considered counts as one paid twice. */
+    /** Stripe rejects a second refund of a whole payment, so each further send that it has considered counts as one paid twice. */
     private synchronized DayReport.Money countMoney(long reviewsAndCases) {
         long sends = stripe.calls().stream()
-                .filter(call -> call.isSend() && !call.isRefused())
+                .filter(call -> call.isSend() && !call.isRejected())
                 .count();
         long unpaid = payments.stream()
                 .filter(id -> !stripe.fake.paidOrPendingAmounts(id).contains(BenchDatabase.CAPTURED_MINOR))

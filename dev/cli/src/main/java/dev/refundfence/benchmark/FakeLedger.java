@@ -20,12 +20,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class FakeLedger {
     static final String SEND_PATH = "/ledger/v1/refunds";
 
-    /** How long each measured design waits for this provider's reply. */
+    /** How long each measured design waits for this provider's response. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(9);
 
-    private static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
+    private static final String LOOKUP_PATH = "/ledger/v1/transactions/";
     private static final String DEBITS_PATH = "/ledger/v1/debits/";
-    private static final Duration REPLY_DELAY = Duration.ofMillis(20);
+    private static final Duration RESPONSE_DELAY = Duration.ofMillis(20);
 
     private final Map<String, String> receipts = new ConcurrentHashMap<>();
     private final Map<String, String> receiptsByPayment = new ConcurrentHashMap<>();
@@ -39,9 +39,9 @@ final class FakeLedger {
             pay(exchange);
             return;
         }
-        Thread.sleep(REPLY_DELAY);
+        Thread.sleep(RESPONSE_DELAY);
         String body = read(path);
-        BenchHttp.reply(exchange, body == null ? 404 : 200, body == null ? "{\"code\":\"not_found\"}" : body);
+        BenchHttp.respond(exchange, body == null ? 404 : 200, body == null ? "{\"code\":\"not_found\"}" : body);
     }
 
     /** A refund, a debit, or a debit's refunds; null if unknown. Only Refund Fence reads debits, which it does before each send. */
@@ -50,7 +50,7 @@ final class FakeLedger {
             String payment = path.replace(DEBITS_PATH, "").replace("/refunds", "");
             return "{\"items\":[" + receiptsByPayment.getOrDefault(payment, "") + "]}";
         }
-        String id = path.replace(LOOK_UP_PATH, "");
+        String id = path.replace(LOOKUP_PATH, "");
         return id.startsWith(Design.PRODUCT + "-") ? debit(id) : receipts.get(id);
     }
 
@@ -80,15 +80,15 @@ final class FakeLedger {
         String payment = request.path("ref_tx").asString();
         timesPaid.merge(payment, 1, Integer::sum);
         receiptsByPayment.put(payment, receipt);
-        Thread.sleep(REPLY_DELAY);
+        Thread.sleep(RESPONSE_DELAY);
         if (!paymentsToLeaveUnanswered.remove(payment)) {
-            BenchHttp.reply(exchange, 201, receipt);
+            BenchHttp.respond(exchange, 201, receipt);
         }
         paidLatch(payment).countDown();
     }
 
     /** Makes the first refund request for each of these payments be paid but never answered. */
-    void withholdReplies(List<String> payments) {
+    void withholdResponses(List<String> payments) {
         paymentsToLeaveUnanswered.addAll(payments);
     }
 

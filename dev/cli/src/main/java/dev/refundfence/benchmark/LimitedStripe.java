@@ -2,8 +2,8 @@ package dev.refundfence.benchmark;
 
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.fake.FakeStripe;
-import dev.refundfence.fake.Reply;
 import dev.refundfence.fake.Request;
+import dev.refundfence.fake.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +29,8 @@ final class LimitedStripe implements AutoCloseable {
 
     private static final Duration READ_LATENCY = Duration.ofMillis(300);
     private static final Duration REFUND_LATENCY = Duration.ofMillis(1_200);
-    // Stripe promises no order. So the webhooks of every other refund come this long before its reply, and the others'
+    // Stripe promises no order. So the webhooks of every other refund come this long before its response, and the
+    // others'
     // this long after it.
     private static final Duration WEBHOOK_OFFSET = Duration.ofMillis(300);
 
@@ -41,7 +42,7 @@ final class LimitedStripe implements AutoCloseable {
      * @param text its path, query and body, which name its payment
      */
     record Call(long nanoTime, String endpoint, String text, int status) {
-        boolean isRefused() {
+        boolean isRejected() {
             return status == 429;
         }
 
@@ -63,7 +64,7 @@ final class LimitedStripe implements AutoCloseable {
     LimitedStripe(int endpointLimit) throws IOException {
         limits = new StripeLimits(endpointLimit);
         fake.violate(ContractViolation.IGNORES_KEYS);
-        fake.refuseAsTooMany(request -> !limits.tryToPass(endpointOf(request), System.nanoTime()));
+        fake.rejectAsTooMany(request -> !limits.tryToPass(endpointOf(request), System.nanoTime()));
     }
 
     /** The environment variables that make the measured application call this fake, at that rate limit. */
@@ -80,30 +81,30 @@ final class LimitedStripe implements AutoCloseable {
     /** Starts to record and to delay requests, and to send webhooks to the application at this address. */
     void connect(String applicationUrl) {
         URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
-        fake.observeRequestsAndReplies((request, reply) -> recordAndDelay(request, reply, receiver));
+        fake.observeRequestsAndResponses((request, response) -> recordAndDelay(request, response, receiver));
     }
 
     private static String endpointOf(Request request) {
         return request.method() + " " + request.path().replaceFirst("^(/v1/[^/]+)/.*", "$1");
     }
 
-    private void recordAndDelay(Request request, Reply reply, URI receiver) {
+    private void recordAndDelay(Request request, Response response, URI receiver) {
         var call = new Call(
                 System.nanoTime(),
                 endpointOf(request),
                 request.path() + request.query() + request.body(),
-                reply.status());
+                response.status());
         calls.add(call);
-        boolean hasPaid = call.isSend() && reply.status() == 200;
+        boolean hasPaid = call.isSend() && response.status() == 200;
         if (hasPaid) {
-            String payment = paymentOf(reply);
+            String payment = paymentOf(response);
             paidAtNanoTime.putIfAbsent(payment, call.nanoTime());
             sendWebhooks(payment, receiver);
         }
         LockSupport.parkNanos((hasPaid ? REFUND_LATENCY : READ_LATENCY).toNanos());
     }
 
-    private static String paymentOf(Reply refund) {
+    private static String paymentOf(Response refund) {
         return BenchHttp.JSON.readTree(refund.body()).path("payment_intent").asString();
     }
 

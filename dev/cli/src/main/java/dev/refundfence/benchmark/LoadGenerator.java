@@ -87,7 +87,7 @@ final class LoadGenerator {
     /** Requests this many refunds, and kills the contender once the provider has paid them all but answered none. */
     void killWithCallsInFlight(int calls) throws Exception {
         List<String> keys = preparePayments(calls);
-        provider.withholdReplies(keys);
+        provider.withholdResponses(keys);
         long began = System.nanoTime();
         runClients(keys, calls, Long.MAX_VALUE);
         contender.worker.kill();

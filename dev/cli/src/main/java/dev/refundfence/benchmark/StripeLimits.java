@@ -25,7 +25,7 @@ final class StripeLimits {
         perEndpoint *= share;
     }
 
-    /** Whether a request that arrives at this {@link System#nanoTime} is within both limits. A refused one uses neither. */
+    /** Whether a request that arrives at this {@link System#nanoTime} is within both limits. A rejected one uses neither. */
     synchronized boolean tryToPass(String endpoint, long nanoTime) {
         Bucket own = endpoints.computeIfAbsent(endpoint, first -> new Bucket());
         own.refill(perEndpoint, nanoTime);

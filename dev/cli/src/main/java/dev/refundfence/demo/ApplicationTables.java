@@ -41,8 +41,8 @@ final class ApplicationTables implements AutoCloseable {
         return count("refund_transitions WHERE to_state = 'manual_review'");
     }
 
-    /** Whether a send has been waiting for its reply for over a second. */
-    boolean isWaitingForSlowReply() {
+    /** Whether a send has been waiting for its response for over a second. */
+    boolean isWaitingForSlowResponse() {
         return count("refund_attempts WHERE kind = 'send' AND outcome IS NULL AND ended_at IS NULL"
                         + " AND called_at < UTC_TIMESTAMP(6) - INTERVAL 1 SECOND")
                 > 0;
@@ -69,14 +69,14 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /**
-     * Counts the refunds by their state and their provider calls, as in {@code succeeded: send (unknown), look-up (succeeded)}, the
-     * commonest first. A look-up that only repeats the previous call's result is left out, and a call whose worker died is "cut off".
+     * Counts the refunds by their state and their provider calls, as in {@code succeeded: send (unknown), lookup (succeeded)}, the
+     * commonest first. A lookup that only repeats the previous call's result is left out, and a call whose worker died is "cut off".
      */
     Map<String, Long> countRefundsByCourse() {
         return queryCounts("""
                 WITH calls AS (
                     SELECT job_id, attempt, kind,
-                        CONCAT(IF(kind = 'send', 'send', 'look-up'), ' (', REPLACE(COALESCE(outcome, 'cut off'), '_', ' '), ')') AS label
+                        CONCAT(IF(kind = 'send', 'send', 'lookup'), ' (', REPLACE(COALESCE(outcome, 'cut off'), '_', ' '), ')') AS label
                     FROM refund_attempts WHERE called_at IS NOT NULL),
                 steps AS (
                     SELECT calls.*, LAG(label) OVER (PARTITION BY job_id ORDER BY attempt) AS previous FROM calls),
@@ -89,10 +89,10 @@ final class ApplicationTables implements AutoCloseable {
                 """);
     }
 
-    /** That refund's calls and their results, as in {@code attempt 2: look-up, succeeded}. */
+    /** That refund's calls and their results, as in {@code attempt 2: lookup, succeeded}. */
     List<String> describeProviderCalls(String operationKey) {
         return queryTexts(
-                "SELECT CONCAT('attempt ', a.attempt, ': ', IF(a.kind = 'send', 'send', 'look-up'), ', ', a.outcome)"
+                "SELECT CONCAT('attempt ', a.attempt, ': ', IF(a.kind = 'send', 'send', 'lookup'), ', ', a.outcome)"
                         + " FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
                         + " WHERE j.operation_key = ? AND a.outcome IS NOT NULL ORDER BY a.attempt",
                 operationKey);

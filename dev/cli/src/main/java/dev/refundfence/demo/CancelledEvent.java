@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The mass demo's scenario: a cancelled event whose tickets were paid at a fake Stripe. The fake loses a fifth of its replies to the
+ * The mass demo's scenario: a cancelled event whose tickets were paid at a fake Stripe. The fake loses a fifth of its responses to the
  * tickets' refunds, and forgets its idempotency keys when a refunded ticket is requested again, so that any resend pays twice. "Single"
  * refunds are unrelated ones, timed to show that the tickets do not hold them up. Thread-safe.
  */
@@ -30,18 +30,18 @@ final class CancelledEvent implements AutoCloseable {
 
     private static final String PROVIDER = "stripe";
     private static final String TICKET_PREFIX = "pi_ticket";
-    private static final int LOSE_EVERY_NTH_REPLY = 5;
+    private static final int LOSE_EVERY_NTH_RESPONSE = 5;
     private static final List<Long> PRICES_MINOR = List.of(4_500L, 8_900L, 12_900L);
-    // More than twice any price, so that Stripe would not refuse a second refund.
+    // More than twice any price, so that Stripe would not reject a second refund.
     private static final long CAPTURED_MINOR = 30_000;
 
     final int ticketCount;
     private final FakeStripe stripe = new FakeStripe();
     private final Set<String> ticketsReceived = new HashSet<>();
-    private final Set<String> ticketsRefusedForFunds = new HashSet<>();
+    private final Set<String> ticketsRejectedForFunds = new HashSet<>();
     private final Map<String, Long> waitingSinceNanosBySinglePayment = new HashMap<>();
     private int ticketRequestCount;
-    private int lostReplies;
+    private int lostResponses;
     private int singleRefundCount;
     private long longestSingleWaitNanos;
     private boolean isBalanceEmpty;
@@ -86,26 +86,26 @@ final class CancelledEvent implements AutoCloseable {
             stripe.forgetIdempotencyKeys();
         }
         if (isBalanceEmpty) {
-            ticketsRefusedForFunds.add(payment);
+            ticketsRejectedForFunds.add(payment);
             stripe.simulateLowBalance(payment);
         }
         ticketRequestCount++;
-        if (lostReplies < ticketRequestCount / LOSE_EVERY_NTH_REPLY) {
-            lostReplies++;
-            stripe.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
+        if (lostResponses < ticketRequestCount / LOSE_EVERY_NTH_RESPONSE) {
+            lostResponses++;
+            stripe.injectFaults(payment, FakeProvider.Fault.RESPONSE_IS_LOST);
         }
     }
 
-    /** Makes Stripe refuse the tickets' refunds for lack of funds, until {@link #topUp}. */
+    /** Makes Stripe reject the tickets' refunds for lack of funds, until {@link #topUp}. */
     synchronized void emptyBalance() {
         isBalanceEmpty = true;
     }
 
-    /** Refills the Stripe balance, and returns how many tickets' refunds were refused while it was empty. */
+    /** Refills the Stripe balance, and returns how many tickets' refunds were rejected while it was empty. */
     synchronized int topUp() {
         isBalanceEmpty = false;
-        ticketsRefusedForFunds.forEach(stripe::topUp);
-        return ticketsRefusedForFunds.size();
+        ticketsRejectedForFunds.forEach(stripe::topUp);
+        return ticketsRejectedForFunds.size();
     }
 
     /** Requests the refund of a payment that has nothing to do with the event, and does not wait until it reaches Stripe. */
@@ -143,8 +143,8 @@ final class CancelledEvent implements AutoCloseable {
         return ticketsReceived.size();
     }
 
-    synchronized int lostReplies() {
-        return lostReplies;
+    synchronized int lostResponses() {
+        return lostResponses;
     }
 
     /**

@@ -37,10 +37,10 @@ import picocli.CommandLine.Option;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = {
-            "Runs a batch of refunds through lost replies and a crash, and compares the sums.",
+            "Runs a batch of refunds through lost responses and a crash, and compares the sums.",
             "Starts everything it needs, pays the refunds of examples/refunds.csv through a provider that fails on purpose,",
             "and kills the application half way. It compares what was asked for, what the provider paid and what we booked.",
-            "With the ledger, one worker then stalls, wakes too late and is refused.",
+            "With the ledger, one worker then stalls, wakes too late and is rejected.",
             "Exit status 1 if the records differ or anything stays open."
         })
 final class Demo implements Callable<Integer> {
@@ -65,7 +65,7 @@ final class Demo implements Callable<Integer> {
     @Option(
             names = "--mass",
             description = {
-                "A cancelled event instead: one file at the fake Stripe, through lost replies, a kill, a pause and an empty balance,"
+                "A cancelled event instead: one file at the fake Stripe, through lost responses, a kill, a pause and an empty balance,"
                         + " while single refunds overtake it. Stripe's own count is then compared with the result file."
             })
     private boolean mass;
@@ -168,7 +168,7 @@ final class Demo implements Callable<Integer> {
 
     static StackPlan temporaryStackPlan(Path folder) {
         // Shortens how long a refund stays assigned to a dead worker (lease) or waits for a worker to pick it up
-        // (admission time-out), so that the restarted application takes over within seconds of the kill.
+        // (admission timeout), so that the restarted application takes over within seconds of the kill.
         return StackPlan.temporary(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 

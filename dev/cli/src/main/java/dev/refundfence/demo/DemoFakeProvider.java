@@ -1,7 +1,7 @@
 package dev.refundfence.demo;
 
 import static dev.refundfence.fake.FakeProvider.Fault.BAD_GATEWAY;
-import static dev.refundfence.fake.FakeProvider.Fault.REPLY_IS_LOST;
+import static dev.refundfence.fake.FakeProvider.Fault.RESPONSE_IS_LOST;
 import static dev.refundfence.fake.FakeProvider.Fault.WRONG_AMOUNT;
 
 import dev.refundfence.client.NewRefund;
@@ -66,7 +66,7 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     StackPlan addSettingsTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
         return plan.with(fake.environment(name))
-                // The fault "hide" makes one look-up miss a paid refund, so the application may resend only after two
+                // The fault "hide" makes one lookup miss a paid refund, so the application may resend only after two
                 // "not found" answers.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
@@ -93,7 +93,7 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     /**
-     * The example's refunds in euros. Equal refunds of one payment are made to differ by a cent, because Mollie refuses
+     * The example's refunds in euros. Equal refunds of one payment are made to differ by a cent, because Mollie rejects
      * the second of two equal refunds for an hour.
      */
     static List<NewRefund> inEuros(List<NewRefund> examples) {
@@ -108,7 +108,7 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     @Override
-    public boolean hasLookUp() {
+    public boolean hasLookup() {
         return !name.equals("adyen");
     }
 
@@ -132,7 +132,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     private synchronized void injectDueFaults(String payment) {
-        // Faults that hit every n-th request skip a payment that has faults of its own, because losing the reply could
+        // Faults that hit every n-th request skip a payment that has faults of its own, because losing the response
+        // could
         // hide what its own faults are meant to show, such as a wrong amount.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
@@ -149,13 +150,13 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     private void injectIntoFake(String payment, Fault fault) {
         Duration time = Duration.ofMillis(fault.numericField("ms", 0));
         switch (String.valueOf(fault.spec().get("do"))) {
-            case "cut_reply" -> fake.injectFaults(payment, REPLY_IS_LOST);
+            case "cut_response" -> fake.injectFaults(payment, RESPONSE_IS_LOST);
             case "answer_502" -> fake.injectFaults(payment, BAD_GATEWAY);
             case "wrong_amount" -> fake.injectFaults(payment, WRONG_AMOUNT);
-            case "delay_after" -> fake.onceBeforeNextReply(payment, () -> LockSupport.parkNanos(time.toNanos()));
+            case "delay_after" -> fake.onceBeforeNextResponse(payment, () -> LockSupport.parkNanos(time.toNanos()));
             case "hide" -> fake.emptyNextRefundLists(payment, 1);
             case "return" ->
-                fake.onceBeforeNextReply(payment, () -> runAfter(time, () -> fake.failAllRefunds(payment)));
+                fake.onceBeforeNextResponse(payment, () -> runAfter(time, () -> fake.failAllRefunds(payment)));
             default -> throw new IllegalArgumentException("the fake cannot inject the fault " + fault.spec());
         }
     }

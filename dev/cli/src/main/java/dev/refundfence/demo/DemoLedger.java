@@ -96,7 +96,7 @@ final class DemoLedger implements FaultyProvider {
 
     @Override
     public Map<String, RefundTotal> paidByPayment(List<ShopPayment> payments) {
-        // The ledger also lists refused and returned refunds. Their refunded amount is 0.
+        // The ledger also lists rejected and returned refunds. Their refunded amount is 0.
         return refundsByPayment(payments, entry -> entry.refundedMinor() > 0);
     }
 

@@ -56,8 +56,8 @@ final class DemoOperators {
     }
 
     /** Resolves every open review by telling the application to ask the provider again for the refund's outcome. */
-    void resolveByNewLookUp() {
-        openReviews().forEach(this::resolveByNewLookUp);
+    void resolveByNewLookup() {
+        openReviews().forEach(this::resolveByNewLookup);
     }
 
     /**
@@ -78,13 +78,13 @@ final class DemoOperators {
                 .forEach(review -> proposeResolution(review, resolution).toBodilessEntity());
     }
 
-    private void resolveByNewLookUp(Review review) {
+    private void resolveByNewLookup(Review review) {
         Map<String, String> resolution = Map.of(
                 "resolution", "look_up_again",
                 "evidence", "the demo's list of injected faults",
                 "reason", "the provider answers correctly now");
         proposeResolution(review, resolution)
-                // A 409 means that a webhook or a look-up has ended the review since it was listed. If the review opens
+                // A 409 means that a webhook or a lookup has ended the review since it was listed. If the review opens
                 // again, the next poll finds it.
                 .onStatus(HttpStatus.CONFLICT::isSameCodeAs, (request, changed) -> {})
                 .toBodilessEntity();

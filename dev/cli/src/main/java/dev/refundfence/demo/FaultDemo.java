@@ -37,7 +37,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration KILL_POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration SLOW_REPLY_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SLOW_RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
     /**
      * Runs the demo, and returns whether the requested, paid and booked refunds agree and none is unfinished.
@@ -45,7 +45,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
      * @param shopPayments all payments of the shop; only those that {@code requests} refer to are captured
      */
     boolean run(List<NewRefund> requests, List<ShopPayment> shopPayments) {
-        return run(requests, shopPayments, payments -> FaultScenario.all(requests, payments, provider.hasLookUp()));
+        return run(requests, shopPayments, payments -> FaultScenario.all(requests, payments, provider.hasLookup()));
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
@@ -90,14 +90,14 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                     tables.countRefundsByState());
             printFaults(scenarios, injectionCounts.iterator());
             printCourses(tables.countRefundsByCourse());
-            submitted.printRefusals(out);
+            submitted.printRejections(out);
             report.print(out);
             return report.passed();
         }
     }
 
     /**
-     * Leaves two refunds in manual review, by making the provider reply with wrong amounts. One waits for an operator's decision, and the
+     * Leaves two refunds in manual review, by making the provider response with wrong amounts. One waits for an operator's decision, and the
      * other for a second operator to approve a decision.
      */
     void leaveTwoRefundsInReview() {
@@ -134,8 +134,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         for (ShopPayment order : orders) {
             var captured = new Money(order.capturedMinor(), order.currency());
             var payment = new NewPayment(order.paymentId(), order.provider(), order.providerPaymentId(), captured);
-            if (shop.register(payment) instanceof Registration.Refused refused) {
-                throw new IllegalStateException(order.paymentId() + " was not registered: " + refused.message());
+            if (shop.register(payment) instanceof Registration.Rejected rejected) {
+                throw new IllegalStateException(order.paymentId() + " was not registered: " + rejected.message());
             }
         }
     }
@@ -146,11 +146,11 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
-    /** Kills the application while it waits for a slow reply, if one comes before all refunds have ended. */
+    /** Kills the application while it waits for a slow response, if one comes before all refunds have ended. */
     private void killAndRestart() {
-        long deadline = System.nanoTime() + SLOW_REPLY_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + SLOW_RESPONSE_TIMEOUT.toNanos();
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
-            while (!tables.isWaitingForSlowReply()
+            while (!tables.isWaitingForSlowResponse()
                     && Report.countUnfinished(tables.countRefundsByState()) > 0
                     && System.nanoTime() < deadline) {
                 LockSupport.parkNanos(KILL_POLL_INTERVAL.toNanos());
@@ -172,13 +172,13 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = tables.countRefundsByState();
                 bar.stepTo(accepted.size() - Report.countUnfinished(states));
-                // Failed refunds count as returned too: if the provider's reply is lost and the bank sends the money
+                // Failed refunds count as returned too: if the provider's response is lost and the bank sends the money
                 // back before the application asks again, the refund ends as failed.
                 if (Report.countUnfinished(states) == 0 && tables.countAttemptedThenFailedOrReturned() >= returned) {
                     return;
                 }
-                operators.resolveByNewLookUp();
-                // On a busy machine, Temporal's embedded test server can refuse a workflow run's tasks for ever
+                operators.resolveByNewLookup();
+                // On a busy machine, Temporal's embedded test server can reject a workflow run's tasks for ever
                 // ("invalid history builder state"). The application replaces a terminated run.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
  */
 record FaultScenario(List<Map<String, Object>> faults, String description) {
 
-    // Delays the provider's reply beyond the application's read time-out.
-    private static final int LATE_REPLY_MILLIS = 4_000;
+    // Delays the provider's response beyond the application's read timeout.
+    private static final int LATE_RESPONSE_MILLIS = 4_000;
     private static final int HIDE_REFUND_MILLIS = 8_000;
     private static final int INSTANT_RETURN_MILLIS = 1;
-    // The delay until a paid refund's money comes back: after the provider's reply, but while the demo is still
+    // The delay until a paid refund's money comes back: after the provider's response, but while the demo is still
     // running.
     private static final int LATER_RETURN_MILLIS = 5_000;
 
@@ -29,17 +29,17 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
     }
 
     /** The demo's scenarios. Some hit every n-th request; the others each hit one of {@code payments}. */
-    static List<FaultScenario> all(List<NewRefund> requests, List<ShopPayment> payments, boolean hasLookUp) {
+    static List<FaultScenario> all(List<NewRefund> requests, List<ShopPayment> payments, boolean hasLookup) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
-                new FaultScenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved"),
+                new FaultScenario(Map.of("do", "cut_response", "every", 10), "responses cut after the money moved"),
                 new FaultScenario(
-                        Map.of("do", "delay_after", "ms", LATE_REPLY_MILLIS, "every", 37),
+                        Map.of("do", "delay_after", "ms", LATE_RESPONSE_MILLIS, "every", 37),
                         "answers that came too late")));
         List<String> single = paymentsWithOneRefund(requests, payments);
         if (single.size() >= 5) {
             scenarios.addAll(oneTimeScenarios(single));
         }
-        return hasLookUp
+        return hasLookup
                 ? scenarios
                 : scenarios.stream()
                         .filter(scenario ->
@@ -52,8 +52,8 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
                 new FaultScenario(
                         List.of(
                                 Map.of("do", "hide", "ms", HIDE_REFUND_MILLIS, "for_ref_tx", debits.get(0), "times", 1),
-                                Map.of("do", "cut_reply", "for_ref_tx", debits.get(0), "times", 1)),
-                        "reply cut, and hidden from look-ups"),
+                                Map.of("do", "cut_response", "for_ref_tx", debits.get(0), "times", 1)),
+                        "response cut, and hidden from lookups"),
                 new FaultScenario(
                         Map.of("do", "wrong_amount", "by_minor", 1, "for_ref_tx", debits.get(1), "times", 1),
                         "answer with a wrong amount"),
@@ -71,9 +71,9 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
                                         debits.get(3),
                                         "times",
                                         1),
-                                Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
-                        "reply cut, and the money back at once"),
-                // The 502 is tied to one payment. If it hit every n-th request, it could replace a reply that one of
+                                Map.of("do", "cut_response", "for_ref_tx", debits.get(3), "times", 1)),
+                        "response cut, and the money back at once"),
+                // The 502 is tied to one payment. If it hit every n-th request, it could replace a response that one of
                 // the scenarios above needs.
                 new FaultScenario(
                         Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
@@ -91,7 +91,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
     }
 
     /**
-     * Forces the payment's refund into manual review: the provider replies with a wrong amount. It also drops the refund's webhook and
+     * Forces the payment's refund into manual review: the provider responds with a wrong amount. It also drops the refund's webhook and
      * hides the refund from queries, because either would reveal the right amount and end the review.
      */
     static FaultScenario causingReview(ShopPayment payment) {

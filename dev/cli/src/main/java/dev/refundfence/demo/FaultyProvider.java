@@ -11,7 +11,7 @@ interface FaultyProvider {
     void capture(ShopPayment payment);
 
     /** Whether the provider can be asked what became of a refund. */
-    default boolean hasLookUp() {
+    default boolean hasLookup() {
         return true;
     }
 

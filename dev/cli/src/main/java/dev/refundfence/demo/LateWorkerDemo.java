@@ -18,16 +18,16 @@ import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import java.io.PrintStream;
@@ -42,9 +42,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Shows that a worker that stalls cannot overwrite a refund that another worker has taken over: the write is refused, because its attempt
+ * Shows that a worker that stalls cannot overwrite a refund that another worker has taken over: the write is rejected, because its attempt
  * number (the fence, see docs/explanation/fencing.md) is out of date. This thread is worker A: it claims a refund, sends it with the
- * application's own classes, and stalls before it stores the reply. The running application is worker B, which takes over.
+ * application's own classes, and stalls before it stores the response. The running application is worker B, which takes over.
  *
  * <p>Worker A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker can try to write.
  */
@@ -58,7 +58,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
     private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** Runs the demo. Returns whether A's late reply was kept as evidence, A's update was refused, and the refund was paid once. */
+    /** Runs the demo. Returns whether A's late response was kept as evidence, A's update was rejected, and the refund was paid once. */
     boolean run() {
         out.printf("%nOne worker stalls, and wakes too late%n");
         ledger.capture(PAYMENT);
@@ -87,12 +87,12 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 database, any -> provider.contract(), noLimits, Map.of(), AloneLimits.NONE, null, request -> {});
         intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
-        ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
+        ClaimResult claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
         FencedCalls.PreparedRead prepared = Objects.requireNonNull(calls.prepareRead(fence));
         PaymentRead read = provider.readPayment(prepared.query(), List::of).read();
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), provider::render);
-        if (!(answer instanceof BeginAnswer.Begun begun)) {
+        BeginCallResult answer = calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), provider::render);
+        if (!(answer instanceof BeginCallResult.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }
         ProviderGateway.ProviderResult sent = provider.send(begun.send());
@@ -101,7 +101,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 "  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n",
                 AMOUNT, fence.attempt());
         out.printf(
-                "  A stalls before it records the reply. Its claim keeps others away for %s seconds...%n",
+                "  A stalls before it records the response. Its claim keeps others away for %s seconds...%n",
                 "" + LEASE.toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
@@ -113,20 +113,20 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 String.join("; ", tables.describeProviderCalls(PAYMENT_ID)));
 
         FencedCalls.StoreOutcome stored =
-                calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));
+                calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.response()));
         boolean kept = stored == FencedCalls.StoreOutcome.LATE;
-        out.printf("  A wakes, and stores its reply: %s.%n", kept ? "kept as evidence" : stored);
-        WriteAnswer written =
+        out.printf("  A wakes, and stores its response: %s.%n", kept ? "kept as evidence" : stored);
+        WriteResult written =
                 new FencedWrites(database, "A", any -> provider.contract()).write(fence, Verdict.RESCHEDULE);
-        boolean refused = written.result() == WriteAnswer.Result.SUPERSEDED;
+        boolean rejected = written.result() == WriteResult.Result.SUPERSEDED;
         out.printf(
                 "  A writes its result as attempt %s: %s.%n",
-                fence.attempt(), refused ? "REFUSED, because no row has that attempt any more" : written.result());
+                fence.attempt(), rejected ? "REJECTED, because no row has that attempt any more" : written.result());
         RefundTotal paid = ledger.paidByPayment(List.of(PAYMENT)).getOrDefault(PAYMENT_ID, RefundTotal.ZERO);
         out.printf(
                 "  The refund is %s. Refunds at the ledger: %s, of %s in all.%n",
                 tables.refundState(PAYMENT_ID), "" + paid.count(), new Money(paid.totalMinor(), AMOUNT.currency()));
-        return kept && refused && paid.equals(new RefundTotal(1, AMOUNT.minor()));
+        return kept && rejected && paid.equals(new RefundTotal(1, AMOUNT.minor()));
     }
 
     private ProviderGateway openLedgerGateway() {

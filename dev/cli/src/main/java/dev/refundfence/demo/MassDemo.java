@@ -135,7 +135,7 @@ final class MassDemo {
     }
 
     void start() {
-        // The check asks Stripe about each payment, so only a standstill may time out.
+        // The check asks Stripe about each payment, so only a stall may time out.
         for (long checked = 0;
                 checked < event.ticketCount;
                 checked = tables.countBatchLinesDone(batchId, "checked_lines")) {
@@ -145,7 +145,7 @@ final class MassDemo {
         Map<String, String> body =
                 Map.of("digest", Objects.requireNonNull(readBatch().digest()));
         DemoOperators.post(shop, "/batches/{id}/start", body, batchId).toBodilessEntity();
-        printProgress("the shop has confirmed the preview; Stripe loses a fifth of its replies");
+        printProgress("the shop has confirmed the preview; Stripe loses a fifth of its responses");
     }
 
     private void killDuring(String phase, String counterColumn, int afterLines) {
@@ -190,11 +190,11 @@ final class MassDemo {
     private void emptyBalanceAndTopUp() {
         event.emptyBalance();
         requestSinglesAndWatchUntil(batch -> "low_balance".equals(batch.pause()));
-        int refused = event.topUp();
+        int rejected = event.topUp();
         DemoOperators.post(approver, "/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"))
                 .toBodilessEntity();
-        printProgress("the balance ran out, and the batch paused itself after " + refused
-                + " refusals; one top-up is reported");
+        printProgress("the balance ran out, and the batch paused itself after " + rejected
+                + " rejections; one top-up is reported");
     }
 
     void cancel() {
@@ -220,7 +220,7 @@ final class MassDemo {
 
                 Stripe has paid        EUR %s
                 the result file says   EUR %s: %s
-                differences: %d   paid twice: %d   replies lost: %d
+                differences: %d   paid twice: %d   responses lost: %d
                 %d single refunds were requested meanwhile; the slowest reached Stripe after %.1f s.
                 """,
                 comparison.atProvider().format("EUR"),
@@ -228,7 +228,7 @@ final class MassDemo {
                 formatCounts(comparison.outcomes()),
                 comparison.differences(),
                 comparison.paidTwice(),
-                event.lostReplies(),
+                event.lostResponses(),
                 event.singleRefundCount(),
                 event.longestSingleRefundWait().toMillis() / 1e3);
         return comparison;

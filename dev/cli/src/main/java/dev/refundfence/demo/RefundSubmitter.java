@@ -3,7 +3,7 @@ package dev.refundfence.demo;
 import dev.refundfence.app.cli.ProgressDisplay;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
@@ -34,8 +34,8 @@ final class RefundSubmitter implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int MAX_TRIES = 120;
 
-    /** {@code refusals}: for each request that was not accepted, its key and the reason, ready to print. */
-    record Result(List<NewRefund> accepted, List<String> refusals) {
+    /** {@code rejections}: for each request that was not accepted, its key and the reason, ready to print. */
+    record Result(List<NewRefund> accepted, List<String> rejections) {
 
         Map<String, RefundTotal> totalsByPayment() {
             Map<String, RefundTotal> asked = new HashMap<>();
@@ -46,11 +46,11 @@ final class RefundSubmitter implements AutoCloseable {
             return asked;
         }
 
-        void printRefusals(PrintStream out) {
-            if (!refusals.isEmpty()) {
-                out.printf("%nRequests that were refused at once%n");
+        void printRejections(PrintStream out) {
+            if (!rejections.isEmpty()) {
+                out.printf("%nRequests that were rejected at once%n");
             }
-            refusals.forEach(refusal -> out.println("  " + refusal));
+            rejections.forEach(rejection -> out.println("  " + rejection));
         }
     }
 
@@ -75,7 +75,7 @@ final class RefundSubmitter implements AutoCloseable {
      */
     Result submit(List<NewRefund> requests, Runnable atHalfWay) {
         Queue<NewRefund> accepted = new ConcurrentLinkedQueue<>();
-        Queue<String> refusals = new ConcurrentLinkedQueue<>();
+        Queue<String> rejections = new ConcurrentLinkedQueue<>();
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, requests.size() / 2);
         FutureTask<Object> halfWayTask = new FutureTask<>(Executors.callable(atHalfWay));
@@ -84,9 +84,9 @@ final class RefundSubmitter implements AutoCloseable {
                 ExecutorService halfWayExecutor = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = requests.stream()
                     .map(request -> shop.submit(() -> {
-                        refusalReason(requestWithRetries(request, halfWayTask))
+                        rejectionReason(requestWithRetries(request, halfWayTask))
                                 .ifPresentOrElse(
-                                        reason -> refusals.add(request.key() + ": " + reason),
+                                        reason -> rejections.add(request.key() + ": " + reason),
                                         () -> accepted.add(request));
                         bar.step();
                         if (answered.incrementAndGet() == halfWay) {
@@ -99,12 +99,12 @@ final class RefundSubmitter implements AutoCloseable {
                 await(halfWayTask, "the action half way through the requests failed");
             }
         }
-        return new Result(List.copyOf(accepted), List.copyOf(refusals));
+        return new Result(List.copyOf(accepted), List.copyOf(rejections));
     }
 
-    private static Optional<String> refusalReason(Acceptance answer) {
+    private static Optional<String> rejectionReason(Acceptance answer) {
         return switch (answer) {
-            case Acceptance.Refused refused -> Optional.of(refused.code() + "\n      " + refused.message());
+            case Acceptance.Rejected rejected -> Optional.of(rejected.code() + "\n      " + rejected.message());
             case Acceptance.Deferred(String code, String message) -> Optional.of(code + "\n      " + message);
             case Acceptance.Conflict conflict -> Optional.of(conflict.message());
             case Acceptance.Accepted accepted -> Optional.empty();
@@ -114,14 +114,14 @@ final class RefundSubmitter implements AutoCloseable {
 
     private Acceptance requestWithRetries(NewRefund request, Future<?> halfWayTask) {
         for (int tries = 1; ; tries++) {
-            // Fails at once if the half-way action (the application's restart) has failed; a time-out would hide why.
+            // Fails at once if the half-way action (the application's restart) has failed; a timeout would hide why.
             if (halfWayTask.state() == Future.State.FAILED) {
                 throw new IllegalStateException(
                         "the action half way through the requests failed", halfWayTask.exceptionNow());
             }
             try {
                 return client.request(request);
-            } catch (NoAnswerException e) {
+            } catch (NoResponseException e) {
                 // The request may or may not have been accepted, so it is repeated with the same key.
                 if (tries == MAX_TRIES) {
                     throw e;

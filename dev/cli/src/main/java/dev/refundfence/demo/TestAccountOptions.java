@@ -67,7 +67,7 @@ final class TestAccountOptions {
             if (key == null) {
                 throw new IllegalArgumentException(prefix + "API_KEY is not set: export it with your test key");
             }
-            // Matches the key, so that a live key is refused below for being live, and not for its account.
+            // Matches the key, so that a live key is rejected below for being live, and not for its account.
             variables.putIfAbsent(prefix + "ACCOUNT", key.contains("test_") ? "local/test" : "local/live");
         }
         check(variables, prefix);
@@ -86,7 +86,7 @@ final class TestAccountOptions {
         }
         if (!bound.installedType().isTest(bound.settings())) {
             throw new IllegalArgumentException(
-                    "up refuses a live account, because its stack is not safe for real money. " + fix);
+                    "up rejects a live account, because its stack is not safe for real money. " + fix);
         }
         if (payment != null) {
             try {

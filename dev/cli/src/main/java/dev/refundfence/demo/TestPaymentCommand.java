@@ -33,8 +33,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "The fates:",
             "  succeeds     each refund is paid at once",
-            "  reply_lost   it is paid, but the reply and the webhook are lost",
-            "  declined     the provider refuses it",
+            "  response_lost   it is paid, but the response and the webhook are lost",
+            "  declined     the provider rejects it",
             "  comes_back   it is paid, and the bank returns it after ten seconds",
             "  review       the provider reports another amount, so an operator must decide",
             "A fate lasts until the stack stops; declined lasts for ever."
@@ -43,7 +43,7 @@ final class TestPaymentCommand implements Callable<Integer> {
 
     enum RefundFate {
         SUCCEEDS,
-        REPLY_LOST,
+        RESPONSE_LOST,
         DECLINED,
         COMES_BACK,
         REVIEW
@@ -81,13 +81,13 @@ final class TestPaymentCommand implements Callable<Integer> {
         var ledger = new DemoLedger(
                 Objects.requireNonNull(addresses.get("ledger")),
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
-        // The ledger is called first, because it refuses a reused id with another amount. The application would take a
+        // The ledger is called first, because it rejects a reused id with another amount. The application would take a
         // higher amount as a further capture, and miss the mistake.
         ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
         if (new HttpRefundClient(application, StackCaller.NAME, LoginFile.callerSecret(LocalStack.folder()))
                         .register(payment)
-                instanceof Registration.Refused refused) {
-            throw new IllegalArgumentException(refused.message());
+                instanceof Registration.Rejected rejected) {
+            throw new IllegalArgumentException(rejected.message());
         }
         ledger.setFaults(id, ledgerFaultsForFate());
         if (fate == RefundFate.DECLINED) {
@@ -103,10 +103,10 @@ final class TestPaymentCommand implements Callable<Integer> {
         Map<String, Object> noWebhook = Map.of("do", "webhook_never");
         return switch (fate) {
             case SUCCEEDS, DECLINED -> List.of();
-            case REPLY_LOST -> List.of(Map.of("do", "cut_reply"), noWebhook);
+            case RESPONSE_LOST -> List.of(Map.of("do", "cut_response"), noWebhook);
             case COMES_BACK -> List.of(Map.of("do", "return", "ms", 10_000));
             case REVIEW ->
-                List.of(Map.of("do", "wrong_amount"), Map.of("do", "wrong_amount", "on", "look_up"), noWebhook);
+                List.of(Map.of("do", "wrong_amount"), Map.of("do", "wrong_amount", "on", "lookup"), noWebhook);
         };
     }
 }

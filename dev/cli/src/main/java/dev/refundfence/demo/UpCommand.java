@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "Data, secrets and ports are kept in .cache/stack for the next start. Calling it again prints the addresses.",
             "It ignores the variables that configure a real installation. To give the application a setting, put TEST_",
             "before its name, as in TEST_REFUNDS_LEASE.",
-            "With --provider it takes that provider's variables, and refuses those of a live account:",
+            "With --provider it takes that provider's variables, and rejects those of a live account:",
             "  REFUNDS_PROVIDERS_STRIPE_API_KEY=sk_test_... ./refunds up --provider stripe --payment pi_...",
             "To change a port, set STACK_APPLICATION_PORT, STACK_LEDGER_PORT, STACK_TEMPORAL_PORT,",
             "STACK_TEMPORAL_UI_PORT or STACK_DATABASE_PORT once. 0 takes a free port."

@@ -14,7 +14,7 @@ class DayReportTest {
     private static final String SEND = LimitedStripe.REFUND_ENDPOINT;
 
     @Test
-    void refused_requests_cost_but_achieve_nothing_and_single_refunds_are_no_part_of_the_check() {
+    void rejected_requests_cost_but_achieve_nothing_and_single_refunds_are_no_part_of_the_check() {
         List<Call> calls = List.of(
                 new Call(0, READ, "ch_1", 200),
                 new Call(0, READ, "ch_2", 429),

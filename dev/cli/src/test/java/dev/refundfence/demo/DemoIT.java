@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demonstration itself, shortened: real processes, cut replies, a kill half way. */
+/** The demonstration itself, shortened: real processes, cut responses, a kill half way. */
 @Tag("service")
 class DemoIT {
 
     @Test
     @Tag("slow")
-    void the_books_agree_although_replies_are_cut_and_the_application_is_killed() throws Exception {
+    void the_books_agree_although_responses_are_cut_and_the_application_is_killed() throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         boolean clean = new Demo().run(new PrintStream(said, true, StandardCharsets.UTF_8), true);
 
@@ -28,20 +28,20 @@ class DemoIT {
         assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();
         assertThat(said.toString(StandardCharsets.UTF_8))
                 .contains("differences: 0   duplicates: 0", "2 more refunds are left waiting for a person")
-                .contains("attempt 2: look-up, succeeded", "kept as evidence", "as attempt 1: REFUSED")
+                .contains("attempt 2: lookup, succeeded", "kept as evidence", "as attempt 1: REJECTED")
                 .containsPattern("EUR +1,179.61 \\(9\\)")
                 .doesNotContain(Folders.home().toString())
                 // Records that agree prove nothing where nothing went wrong.
-                .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("[1-9]\\d* +responses cut after the money moved")
                 .containsPattern("[1-9]\\d* +answers that came too late")
                 .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
                 .containsPattern("1 +kill of the application")
                 .containsPattern("[1-9]\\d* +succeeded: send \\(unknown\\)")
                 .contains(": exceeds_refundable", ": currency_mismatch")
-                .containsPattern("1 +reply cut, and hidden from look-ups")
+                .containsPattern("1 +response cut, and hidden from lookups")
                 .containsPattern("1 +answer with a wrong amount")
                 .containsPattern("1 +refund whose money came back")
-                .containsPattern("1 +reply cut, and the money back at once");
+                .containsPattern("1 +response cut, and the money back at once");
     }
 
     /** With an empty cache and the embedded servers, as on a machine that has only a JDK. */

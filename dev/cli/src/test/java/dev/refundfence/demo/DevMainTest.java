@@ -60,16 +60,16 @@ class DevMainTest {
 
     @ParameterizedTest
     @CsvSource({
-        "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_live_hidden, refuses a live account",
-        "stripe, TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY, rk_live_hidden, refuses a live account",
-        "mollie, REFUNDS_PROVIDERS_MOLLIE_API_KEY, live_hiddenhiddenhiddenhiddenhidden, refuses a live account",
+        "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_live_hidden, rejects a live account",
+        "stripe, TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY, rk_live_hidden, rejects a live account",
+        "mollie, REFUNDS_PROVIDERS_MOLLIE_API_KEY, live_hiddenhiddenhiddenhiddenhidden, rejects a live account",
         "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, pk_test_hidden, api-key must be a secret",
         "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_test_hidden, --payment: ",
         "stripe, STRIPE_KEY, sk_test_hidden, REFUNDS_PROVIDERS_STRIPE_API_KEY is not set",
         "paypal, REFUNDS_PROVIDERS_PAYPAL_CLIENT_SECRET, hidden, docs/providers/paypal.md",
         "strip, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_test_hidden, --provider must be one of"
     })
-    void wrong_test_account_is_refused_before_anything_starts_and_without_its_key(
+    void wrong_test_account_is_rejected_before_anything_starts_and_without_its_key(
             String provider, String variable, String key, String message) {
         environment.put(variable, key);
 

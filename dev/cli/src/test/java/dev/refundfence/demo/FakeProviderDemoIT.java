@@ -61,20 +61,20 @@ class FakeProviderDemoIT {
         assertThat(clean).as(text).isTrue();
         assertThat(text)
                 .contains("differences: 0   duplicates: 0")
-                .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("[1-9]\\d* +responses cut after the money moved")
                 .containsPattern("[1-9]\\d* +answers that came too late")
                 .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
                 .containsPattern("1 +kill of the application")
                 .containsPattern("1 +answer with a wrong amount")
                 .containsPattern("1 +refund whose money came back")
-                .containsPattern("1 +reply cut, and the money back at once");
+                .containsPattern("1 +response cut, and the money back at once");
     }
 
     /** Only Adyen, which has nothing else, sends webhooks here. */
     @ParameterizedTest
     @MethodSource("providers")
     @Timeout(900)
-    void with_a_fifth_of_the_replies_lost_none_is_paid_twice_or_lost_or_needs_a_person(
+    void with_a_fifth_of_the_responses_lost_none_is_paid_twice_or_lost_or_needs_a_person(
             String provider, @TempDir Path folder) throws Exception {
         try (var shop = new DemoFakeProvider(provider);
                 Stack stack = Stack.start(
@@ -82,7 +82,7 @@ class FakeProviderDemoIT {
                         shop.addSettingsTo(Demo.temporaryStackPlan(folder)),
                         DatabaseStartup::migrate);
                 var records = new ApplicationTables(stack.applicationSchema())) {
-            if (!shop.hasLookUp()) {
+            if (!shop.hasLookup()) {
                 shop.sendWebhooksTo(stack);
             }
             List<ShopPayment> payments = shop.convertPayments(IntStream.range(0, REFUNDS)
@@ -91,7 +91,8 @@ class FakeProviderDemoIT {
             List<NewRefund> requests = payments.stream()
                     .map(paid -> new NewRefund("re-" + paid.paymentId(), paid.paymentId(), new Money(3_000, "EUR")))
                     .toList();
-            var lost = new FaultScenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider);
+            var lost = new FaultScenario(
+                    List.of(Map.of("do", "cut_response", "every", 5)), "responses lost at " + provider);
 
             var said = new ByteArrayOutputStream();
             boolean clean = new FaultDemo(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))
@@ -100,7 +101,7 @@ class FakeProviderDemoIT {
             String text = said.toString(StandardCharsets.UTF_8);
             System.out.println(text + "needed a person: " + records.countManualReviews());
             assertThat(clean).as(text).isTrue();
-            assertThat(text).containsPattern("[1-9]\\d* +replies lost at");
+            assertThat(text).containsPattern("[1-9]\\d* +responses lost at");
             assertThat(shop.paidByPayment(payments).values()).containsOnly(new RefundTotal(1, 3_000));
             assertThat(records.countManualReviews()).isZero();
         }

@@ -59,7 +59,7 @@ class FirstRefundIT {
     }
 
     @Test
-    void the_lost_reply_is_looked_up_and_the_money_moves_once() {
+    void the_lost_response_is_looked_up_and_the_money_moves_once() {
         assertThat(printed).contains("[\"SUCCEEDED\"]", "unknown", "reconcile", "\"refunded_minor\":3000");
         assertThat(moved(List.of("order-1001"))).containsExactly(new RefundTotal(1, 3_000));
     }

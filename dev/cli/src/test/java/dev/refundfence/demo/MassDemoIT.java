@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** A batch pays each line once through faults, judged by the records of a Stripe that loses a fifth of its replies. */
+/** A batch pays each line once through faults, judged by the records of a Stripe that loses a fifth of its responses. */
 @Tag("service")
 @Tag("long")
 @Tag("batches")
@@ -47,7 +47,7 @@ class MassDemoIT {
             assertThat(comparison.differences()).as("differences").isZero();
             assertThat(comparison.outcomes()).isEqualTo(Map.of("paid", (long) LINES));
             assertThat(comparison.atProvider()).isEqualTo(comparison.inFile());
-            assertThat(event.lostReplies()).isGreaterThanOrEqualTo(LINES / 5);
+            assertThat(event.lostResponses()).isGreaterThanOrEqualTo(LINES / 5);
             assertThat(records.countOperatorActions()).isEqualTo(Map.of("report_top_up", 1L));
             assertThat(records.countResolutionsAndCases()).isZero();
             assertThat(clean)
@@ -93,7 +93,7 @@ class MassDemoIT {
         assertThat(text)
                 .contains("/desk/batch?id=", "kill -9 during the sends", "differences: 0   paid twice: 0")
                 .containsPattern("Stripe has paid +EUR 43,792.00 \\(500\\)")
-                .containsPattern("paused itself after [1-9]\\d* refusals");
+                .containsPattern("paused itself after [1-9]\\d* rejections");
     }
 
     private Stack start(CancelledEvent event) {

@@ -33,8 +33,8 @@ class UpWithProviderIT {
             String request = printed.replaceFirst("(?s).*paste this:\n\n(.*?)\n\n.*", "$1");
             project.run("""
                     export no_proxy='*'
-                    for try in $(seq 120); do (%s) | tee reply | grep '"state":"succeeded"' && exit; sleep 1; done
-                    cat reply; exit 1
+                    for try in $(seq 120); do (%s) | tee response | grep '"state":"succeeded"' && exit; sleep 1; done
+                    cat response; exit 1
                     """.formatted(request));
 
             assertThat(stripe.paidOrPendingAmounts("pi_1")).containsExactly(100L);

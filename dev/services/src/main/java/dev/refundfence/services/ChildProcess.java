@@ -117,7 +117,7 @@ public final class ChildProcess {
         return lines.isEmpty() ? "nothing at all" : lines.getLast();
     }
 
-    /** Waits for it to exit and returns its status. On a time-out it is stopped and {@code -1} is returned. */
+    /** Waits for it to exit and returns its status. On a timeout it is stopped and {@code -1} is returned. */
     public int awaitExitOrStop(Duration atMost) {
         try {
             if (process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -153,7 +153,7 @@ public final class ChildProcess {
         }
     }
 
-    /** Sends SIGTERM, then SIGKILL after the stop time-out, and waits for the exit. Idempotent. */
+    /** Sends SIGTERM, then SIGKILL after the stop timeout, and waits for the exit. Idempotent. */
     public void stop() {
         process.destroy();
         try {

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 record DatabaseAddress(int port, String user, String password) {
 
     /**
-     * Without the time-outs, a call to a dead server blocks its thread for ever. UTC makes all connections agree on when a worker's lease
+     * Without the timeouts, a call to a dead server blocks its thread for ever. UTC makes all connections agree on when a worker's lease
      * on a refund expires. With {@code useAffectedRows=false}, an UPDATE that changes no value still counts its row; a worker takes a count
      * of 0 to mean that it lost its lease. TLS is off, because nothing leaves the machine and TLS slows the application's start.
      */

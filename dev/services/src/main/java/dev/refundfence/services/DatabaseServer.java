@@ -187,7 +187,7 @@ public final class DatabaseServer implements AutoCloseable {
 
     private ServiceMissingException toServiceMissing(SQLException e) {
         return new ServiceMissingException(
-                "the database at " + hostAndPort() + " refuses us as user " + address.user() + ": " + e.getMessage(),
+                "the database at " + hostAndPort() + " rejects us as user " + address.user() + ": " + e.getMessage(),
                 e);
     }
 }

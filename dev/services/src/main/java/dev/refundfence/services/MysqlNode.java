@@ -106,7 +106,7 @@ public final class MysqlNode implements AutoCloseable {
             }
             return value;
         } catch (SQLException e) {
-            throw new ServiceMissingException("the server at " + port + " refuses: " + e.getMessage(), e);
+            throw new ServiceMissingException("the server at " + port + " rejects: " + e.getMessage(), e);
         }
     }
 

@@ -68,7 +68,7 @@ public final class Router implements AutoCloseable {
             server.setTcpNoDelay(true);
             Thread.ofPlatform().daemon().start(() -> forward(client, server, roundTripDelay));
             return forward(server, client, Duration.ZERO);
-        } catch (IOException refused) {
+        } catch (IOException rejected) {
             return false;
         } finally {
             clients.remove(client);

@@ -56,7 +56,7 @@ final class TemporalAdminClient {
 
     /**
      * Registers the refund workflow's search attributes, and {@code moreKeywords} with the type Keyword. It sends one request per
-     * attribute, because the server refuses a whole list if it already knows one of the names.
+     * attribute, because the server rejects a whole list if it already knows one of the names.
      */
     void registerSearchAttributes(String... moreKeywords) {
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(

@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** docker-compose.yml says the same as the code. Needs no Docker. */
 class ComposeTest {
-    /** The keys that the Compose Specification gives a service and that this file uses: a misspelt one would be refused by compose. */
+    /** The keys that the Compose Specification gives a service and that this file uses: a misspelt one would be rejected by compose. */
     private static final Set<String> SERVICE_KEYS = Set.of(
             "image",
             "build",

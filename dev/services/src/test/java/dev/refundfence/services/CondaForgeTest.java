@@ -39,7 +39,7 @@ class CondaForgeTest {
     }
 
     @Test
-    void dependency_with_another_checksum_is_refused_although_the_installer_took_it() throws IOException {
+    void dependency_with_another_checksum_is_rejected_although_the_installer_took_it() throws IOException {
         Optional<Path> careless = installer(INSTALLS + "sed -i 's/: \"../: \"xx/' \"$5\"/conda-meta/openssl-*");
         assertThatThrownBy(() -> program(careless))
                 .isInstanceOf(ServiceMissingException.class)

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FolderLockTest {
     @Test
-    void refused_second_lock_in_this_process_does_not_open_the_folder_to_others(@TempDir Path folder) throws Exception {
+    void rejected_second_lock_in_this_process_does_not_open_the_folder_to_others(@TempDir Path folder)
+            throws Exception {
         try (FolderLock held = FolderLock.acquire(folder)) {
             assertThatThrownBy(() -> FolderLock.acquire(held.folder()))
                     .isInstanceOf(FolderLock.FolderInUseException.class);

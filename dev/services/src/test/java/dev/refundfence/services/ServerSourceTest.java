@@ -26,7 +26,7 @@ class ServerSourceTest {
     }
 
     @Test
-    void an_unknown_source_is_refused_with_the_known_ones() {
+    void an_unknown_source_is_rejected_with_the_known_ones() {
         assertThatThrownBy(() -> ServerSource.parse("podman"))
                 .hasMessageContainingAll("TEST_SERVERS", "podman", "docker,path,conda-forge,download,embedded");
     }

@@ -89,7 +89,7 @@ class StackTest {
     }
 
     @Test
-    void port_setting_that_is_no_port_is_refused_by_name() {
+    void port_setting_that_is_no_port_is_rejected_by_name() {
         assertThatThrownBy(() -> StackPort.choose(Map.of("STACK_TEMPORAL_PORT", "70000"), home))
                 .hasMessageContaining("STACK_TEMPORAL_PORT")
                 .hasMessageContaining("70000");

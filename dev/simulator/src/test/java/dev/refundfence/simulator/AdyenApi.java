@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.Json;
-import dev.refundfence.simulator.Provider.Refusal;
-import dev.refundfence.simulator.Provider.Reply;
+import dev.refundfence.simulator.Provider.Rejection;
+import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;
 import dev.refundfence.simulator.Provider.Webhook;
 import dev.refundfence.simulator.Truth.Payout;
@@ -50,11 +50,11 @@ final class AdyenApi implements Api {
     @Override
     public Response answer(Provider provider, String method, String path, String query, String body) {
         Json order = Json.parse(body);
-        Reply reply = provider.send(order.string("reference"), order.number("amount", "value"));
-        if (reply == null) {
+        ResponseMode response = provider.send(order.string("reference"), order.number("amount", "value"));
+        if (response == null) {
             return SILENCE;
         }
-        Payout refund = reply.refund().payout();
+        Payout refund = response.refund().payout();
         return new Response(201, """
                 {"merchantAccount":"%s","paymentPspReference":"%s","pspReference":"%s","reference":"%s",\
                 "status":"received","amount":{"currency":"EUR","value":%d}}\
@@ -73,8 +73,8 @@ final class AdyenApi implements Api {
         String payment = paymentIds(payout.payment()).getFirst();
         String reference = Objects.requireNonNullElse(payout.reference, "order");
         String code = code(shown);
-        boolean success = payout.refusal == null;
-        String reason = !success ? reason(payout.refusal) : id.equals(payout.id) ? "" : "Transaction Recaptured";
+        boolean success = payout.rejection == null;
+        String reason = !success ? reason(payout.rejection) : id.equals(payout.id) ? "" : "Transaction Recaptured";
         String signed =
                 String.join(":", id, payment, MERCHANT, reference, "" + payout.cents, "EUR", code, "" + success);
         byte[] signature = Hmac.sign(HexFormat.of().parseHex(forged ? "00" : HMAC_KEY), signed.getBytes(UTF_8));
@@ -98,7 +98,7 @@ final class AdyenApi implements Api {
     private static String code(Shown shown) {
         Payout payout = shown.payout();
         if (payout.way != Way.DISPUTE) {
-            boolean failed = shown.status() == Status.FAILED && payout.refusal == null;
+            boolean failed = shown.status() == Status.FAILED && payout.rejection == null;
             return !failed ? "REFUND" : payout.reversed ? "REFUNDED_REVERSED" : "REFUND_FAILED";
         }
         boolean reopened = shown.revivals() > 0;
@@ -109,14 +109,14 @@ final class AdyenApi implements Api {
         };
     }
 
-    private static String reason(Refusal refusal) {
-        return switch (refusal) {
+    private static String reason(Rejection rejection) {
+        return switch (rejection) {
             case DISPUTED -> "Transaction has been fully or partially disputed";
             case ALREADY_REFUNDED -> "Already fully refunded, no balance available for new requested refund";
             case TOO_LARGE -> "Requested refund amount too high";
             case NO_FUNDS -> "Insufficient in-process funds on account";
             case DECLINED -> "The maximum period for this operation has expired";
-            case RATE_LIMITED, DUPLICATE -> throw new IllegalArgumentException("Adyen does not say " + refusal);
+            case RATE_LIMITED, DUPLICATE -> throw new IllegalArgumentException("Adyen does not say " + rejection);
         };
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Writes what a {@link Provider} does in one brand's HTTP API, so that the product's real adapter reads every reply and webhook. */
+/** Writes what a {@link Provider} does in one brand's HTTP API, so that the product's real adapter reads every response and webhook. */
 interface Api {
 
     record Response(int status, String body) {
@@ -20,7 +20,7 @@ interface Api {
     /** A webhook on the wire. The names of its headers are in lower case. */
     record Message(Map<String, String> headers, String body) {}
 
-    /** Stands for a reply that never comes. */
+    /** Stands for a response that never comes. */
     Response SILENCE = new Response(500, "{}");
 
     /** The adapter's settings, with {@code account} and {@code webhook-secrets}. */

@@ -15,7 +15,7 @@ import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +132,7 @@ final class BatchDesk {
         return batches.cancel(id, Actor.operator(Desk.FIRST), "wrong file") instanceof Batches.Answer.Done;
     }
 
-    /** Returns the id of the new batch; null if that is refused. */
+    /** Returns the id of the new batch; null if that is rejected. */
     Long checkAgain(long id, boolean byOperator) {
         product.tick();
         return batches.checkAgain(id, actor(byOperator)) instanceof Batches.Answer.Done done
@@ -158,8 +158,9 @@ final class BatchDesk {
         return isCancelled(withdrawals.withdrawLine(id, line, Desk.FIRST, "took a voucher"));
     }
 
-    private static boolean isCancelled(CancelAnswer answer) {
-        return answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest;
+    private static boolean isCancelled(CancellationResult answer) {
+        return answer instanceof CancellationResult.Cancelled
+                || answer instanceof CancellationResult.CancelledBeforeRequest;
     }
 
     /** By the id of their batch, how many unpaid lines the inbox shows. */

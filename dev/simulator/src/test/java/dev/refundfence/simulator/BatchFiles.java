@@ -8,7 +8,7 @@ import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /**
  * The shop and the operators who refund from files, and the batch runner. A line becomes a {@link Request} when the product accepts or
- * refuses it, and the {@link Checker} then applies to it. Until then, the shop may request a refund for the same item singly.
+ * rejects it, and the {@link Checker} then applies to it. Until then, the shop may request a refund for the same item singly.
  */
 final class BatchFiles {
 
@@ -47,7 +47,7 @@ final class BatchFiles {
         /** Null unless this file's batch has submitted the line. */
         Request request;
 
-        boolean isRefused;
+        boolean isRejected;
 
         FileLine(String key, int item, Long cents) {
             this.key = key;
@@ -64,11 +64,11 @@ final class BatchFiles {
         }
 
         boolean isWaiting() {
-            return request == null && !isRefused;
+            return request == null && !isRejected;
         }
 
         boolean isSetAside() {
-            return isPayable() && isRefused;
+            return isPayable() && isRejected;
         }
 
         /** Whether the refund is for the amount that this line asks for. */
@@ -476,8 +476,8 @@ final class BatchFiles {
                 if (line.isWaiting() && isSubmitted(file, result)) {
                     accept(file, line, result);
                     accepted.add(line.request);
-                } else if (line.isWaiting() && result.verdict() == LineVerdict.REFUSED) {
-                    refuse(file, line, result);
+                } else if (line.isWaiting() && result.verdict() == LineVerdict.REJECTED) {
+                    reject(file, line, result);
                 }
             }
         }
@@ -513,11 +513,11 @@ final class BatchFiles {
         registrar.register(line.payment());
     }
 
-    private void refuse(File file, FileLine line, LineResult result) {
-        truth.say("  %s is refused: %s.".formatted(result.key(), result.code()));
-        line.isRefused = true;
-        if (RefusalCode.PAYMENT_UNKNOWN.word().equals(result.code())) {
-            violations.inAnyTier("a line that brings its payment is refused for an unknown payment", result.key());
+    private void reject(File file, FileLine line, LineResult result) {
+        truth.say("  %s is rejected: %s.".formatted(result.key(), result.code()));
+        line.isRejected = true;
+        if (RejectionCode.PAYMENT_UNKNOWN.word().equals(result.code())) {
+            violations.inAnyTier("a line that brings its payment is rejected for an unknown payment", result.key());
         }
         if (truth.requests(other -> other.key.equals(result.key()) && other.acceptedAt > 0)
                 .isEmpty()) {
@@ -528,7 +528,7 @@ final class BatchFiles {
         }
     }
 
-    /** It replaces an earlier request that was refused under the same key. */
+    /** It replaces an earlier request that was rejected under the same key. */
     private Request newRequest(File file, FileLine line, LineResult result) {
         long cents = result.amount() == null ? 0 : result.amount().minor();
         Request request = new Request(result.key(), file.asker, line.item, cents, file.uploadedAt);
@@ -550,7 +550,7 @@ final class BatchFiles {
         for (File file : files(File::isStarted)) {
             Batch batch = desk.find(file.id);
             if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
-                violations.inAnyTier("a line of a started batch is neither accepted nor refused", "" + batch.state());
+                violations.inAnyTier("a line of a started batch is neither accepted nor rejected", "" + batch.state());
             }
             for (FileLine line : file.lines) {
                 if (mustBeInInbox(file, line) && !hasOwnItem(line, refundsInInbox) && unpaidKeys.add(line.key)) {

@@ -104,8 +104,8 @@ final class CaseClosers {
             // Adyen pays a failed refund under a new id, which differs from the first booking for good.
             return own.getFirst().revivals > 0
                             && request.heard == Heard.SUCCEEDED
-                            && open.topic() == Topic.BOOKING_DIFFERS
-                    ? accept(open, Topic.BOOKING_DIFFERS)
+                            && open.topic() == Topic.RECORDED_REFUND_MISMATCH
+                    ? accept(open, Topic.RECORDED_REFUND_MISMATCH)
                     : decide(page, booking, open.reason());
         }
         if (!operators.transfersFor(request).isEmpty()) {
@@ -194,8 +194,8 @@ final class CaseClosers {
     /** Returns whether the decision was taken, or they have done what the product asks for first. */
     private boolean decide(Page page, Command command, String reason) {
         Answer answer = operators.submit(page, command, true, reason);
-        if (answer instanceof Answer.Refused(String why)) {
-            truth.say("  The desk refuses \"" + command.words() + "\": " + why + ".");
+        if (answer instanceof Answer.Rejected(String why)) {
+            truth.say("  The desk rejects \"" + command.words() + "\": " + why + ".");
         }
         if (answer instanceof Answer.TooEarly(Duration retryAfter)) {
             released.clear();

@@ -70,7 +70,7 @@ final class ChangeOver {
         return declare(payment, "whole");
     }
 
-    /** The shop stores its row for a new refund, and sends all rows as the history. If that is refused, it asks without the row. */
+    /** The shop stores its row for a new refund, and sends all rows as the history. If that is rejected, it asks without the row. */
     boolean askInOwnHistory(Move move) {
         int payment = truth.payment;
         if (registrar.isRegistered(payment) || truth.hasFault || truth.hasPayout(payment, any -> true)) {
@@ -151,9 +151,9 @@ final class ChangeOver {
         }
 
         List<Payout> told = truth.payouts(payout -> payout.toldAt > 0);
-        String refusal = registrar.declare(payment, history);
-        truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
-        if (refusal != null) {
+        String rejection = registrar.declare(payment, history);
+        truth.say("The shop declares " + history + (rejection == null ? "." : ", and is rejected: " + rejection));
+        if (rejection != null) {
             return true;
         }
         if (isLie) {

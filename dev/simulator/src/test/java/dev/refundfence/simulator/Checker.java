@@ -366,7 +366,7 @@ final class Checker {
             return "a refund that " + request.heard.words + " is paid";
         }
         return switch (request.heard) {
-            case ACCEPTED, REFUSED -> null;
+            case ACCEPTED, REJECTED -> null;
             case SUCCEEDED -> paid == request.heardCents ? null : "a refund that was reported as paid is not";
             case CANCELLED -> request.isWithdrawn ? null : "a refund is cancelled for no reason";
             case PAID_ANOTHER_WAY -> isCovered(request) ? null : "a refund that was paid another way is not";
@@ -378,7 +378,7 @@ final class Checker {
 
     /** The shop learns of a failure from its event. An operator gets no events, and {@link BatchFiles} checks the lines of a file. */
     private String problemOfFailure(Request request) {
-        boolean hasCause = request.refusal != null
+        boolean hasCause = request.rejection != null
                 || request.closedByHand
                 || request.inKronur
                 || truth.debit(request.payment()) == BankDebit.State.FAILED

@@ -20,7 +20,7 @@ import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.settlement.SettlementFile;
@@ -32,7 +32,7 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.simulator.Truth.Request;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class Desk {
         /** Two payouts may be one item, or exceed the payment. */
         TOO_MUCH_PAID,
         NOT_PAID_AFTER_ALL,
-        BOOKING_DIFFERS,
+        RECORDED_REFUND_MISMATCH,
         OTHER;
 
         static Topic of(String reason) {
@@ -79,7 +79,7 @@ final class Desk {
                 case "payment_unread" -> UNREAD;
                 case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
                 case "not_paid_after_all" -> NOT_PAID_AFTER_ALL;
-                case "booking_differs" -> BOOKING_DIFFERS;
+                case "recorded_refund_mismatch" -> RECORDED_REFUND_MISMATCH;
                 default -> OTHER;
             };
         }
@@ -117,7 +117,7 @@ final class Desk {
     /**
      * The page of a refund, or with a null {@code request} of a payment. It may be out of date by now.
      *
-     * @param offers the decisions that apply, although the product may still refuse them
+     * @param offers the decisions that apply, although the product may still reject them
      *
      */
     record Page(
@@ -179,7 +179,7 @@ final class Desk {
 
         record LookUpFirst() implements Answer {}
 
-        record Refused(String why) implements Answer {}
+        record Rejected(String why) implements Answer {}
     }
 
     enum Entry {
@@ -316,7 +316,7 @@ final class Desk {
     /** The first operator's decision. */
     Answer decide(Page page, Command command) {
         if (!page.offers().contains(command.verb())) {
-            return new Answer.Refused("it does not apply");
+            return new Answer.Rejected("it does not apply");
         }
         product.tick();
         Proposal.Details details = switch (command.verb()) {
@@ -335,14 +335,14 @@ final class Desk {
                 new Proposal.Justification("the dashboard", "decision " + ++commands),
                 FIRST);
         return switch (resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE)) {
-            case ResolutionAnswer.Applied applied -> new Answer.Applied();
-            case ResolutionAnswer.AwaitingApproval waiting -> new Answer.Waits(waiting.id());
-            case ResolutionAnswer.Refused early
+            case ResolutionResult.Applied applied -> new Answer.Applied();
+            case ResolutionResult.AwaitingApproval waiting -> new Answer.Waits(waiting.id());
+            case ResolutionResult.Rejected early
             when early.retryAfter() != null -> new Answer.TooEarly(early.retryAfter());
-            case ResolutionAnswer.Refused refused
-            when refused.obstacle() == ResolutionAnswer.Obstacle.LOOK_UP_FIRST -> new Answer.LookUpFirst();
-            case ResolutionAnswer.Refused refused -> new Answer.Refused(refused.detail());
-            case ResolutionAnswer.Rejected rejected -> new Answer.Refused("it was rejected");
+            case ResolutionResult.Rejected rejected
+            when rejected.obstacle() == ResolutionResult.Obstacle.LOOK_UP_FIRST -> new Answer.LookUpFirst();
+            case ResolutionResult.Rejected rejected -> new Answer.Rejected(rejected.detail());
+            case ResolutionResult.ProposalRejected rejected -> new Answer.Rejected("it was rejected");
         };
     }
 
@@ -353,7 +353,7 @@ final class Desk {
                 .getFirst()
                 .effect();
         return resolutions.approve(proposal, effect, SECOND, Resolutions.DecisionMode.SINGLE)
-                instanceof ResolutionAnswer.Applied;
+                instanceof ResolutionResult.Applied;
     }
 
     void reject(long proposal) {
@@ -369,17 +369,17 @@ final class Desk {
             return false;
         }
         ReviewState waiting = resolutions.reviewState(new Subject.OfRefund(Product.key(request)));
-        ResolutionAnswer answer = approve
+        ResolutionResult answer = approve
                 ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.DecisionMode.SINGLE)
                 : resolutions.reject(waiting.proposal(), "not owed", FIRST);
-        return !(answer instanceof ResolutionAnswer.Refused);
+        return !(answer instanceof ResolutionResult.Rejected);
     }
 
     /** Returns whether the refund is cancelled. */
     boolean cancel(Request request) {
         product.tick();
         return new Withdrawals(transactions).cancelAsOperator(Product.key(request), FIRST)
-                instanceof CancelAnswer.Cancelled;
+                instanceof CancellationResult.Cancelled;
     }
 
     /** The balance that the payment's page shows. */

@@ -3,8 +3,8 @@ package dev.refundfence.simulator;
 import static dev.refundfence.fake.Webhook.hexHmac;
 
 import dev.refundfence.provider.Json;
-import dev.refundfence.simulator.Provider.Refusal;
-import dev.refundfence.simulator.Provider.Reply;
+import dev.refundfence.simulator.Provider.Rejection;
+import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;
 import dev.refundfence.simulator.Provider.Webhook;
 import dev.refundfence.simulator.Truth.Payout;
@@ -66,16 +66,18 @@ final class MollieApi implements Api {
     }
 
     private Response send(Provider provider, Json order) {
-        Reply reply =
+        ResponseMode response =
                 provider.send(order.string("metadata", "provider_key"), Api.cents(order.string("amount", "value")));
-        if (reply == null) {
+        if (response == null) {
             return SILENCE;
         }
-        return reply.refusal() == null ? new Response(201, json(reply.refund())) : refusal(reply.refusal());
+        return response.rejection() == null
+                ? new Response(201, json(response.refund()))
+                : rejection(response.rejection());
     }
 
-    private static Response refusal(Refusal refusal) {
-        return switch (refusal) {
+    private static Response rejection(Rejection rejection) {
+        return switch (rejection) {
             case DISPUTED -> error(422, "The payment has been charged back");
             case ALREADY_REFUNDED -> error(422, "The payment has already been fully refunded");
             case TOO_LARGE -> error(422, "The amount is more than remains of the payment");

@@ -27,7 +27,7 @@ import java.util.function.Function;
  */
 final class Operators {
 
-    private static final Answer REFUSED = new Answer.Refused("the operator does not try it");
+    private static final Answer REJECTED = new Answer.Rejected("the operator does not try it");
 
     private record Proposed(Page page, Command command, long id) {}
 
@@ -139,7 +139,7 @@ final class Operators {
     /** If the product says that it is too early, the operator comes back later and thinks again. */
     private boolean patiently(Move move, Function<Request, Answer> decision) {
         Request request = move.pick(onDesk());
-        Answer answer = request == null ? REFUSED : decision.apply(request);
+        Answer answer = request == null ? REJECTED : decision.apply(request);
         if (answer instanceof Answer.TooEarly(Duration retryAfter)) {
             truth.say("The desk tells an operator to decide on " + request.key + " later, and that time passes.");
             workers.pass(retryAfter.plusSeconds(1));
@@ -150,7 +150,7 @@ final class Operators {
         if (answer instanceof Answer.LookUpFirst) {
             return isTaken(submit(desk.open(request), new Command(Verb.LOOK_AGAIN), true));
         }
-        return !(answer instanceof Answer.Refused);
+        return !(answer instanceof Answer.Rejected);
     }
 
     private Answer decide(Request request, Move move, boolean atOnce) {
@@ -163,10 +163,10 @@ final class Operators {
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
         if (command == null) {
-            return REFUSED;
+            return REJECTED;
         }
         OpenPage open = openPages.containsKey(request) ? openPages.get(request) : openNow(request);
-        Answer answer = isHonest(open, command) ? submit(open.page(), command, atOnce) : REFUSED;
+        Answer answer = isHonest(open, command) ? submit(open.page(), command, atOnce) : REJECTED;
         if (isTaken(answer)) {
             openPages.remove(request);
         }
@@ -211,7 +211,7 @@ final class Operators {
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
         if (command == null) {
-            return REFUSED;
+            return REJECTED;
         }
         Page page = command.verb() == Verb.DISMISS ? desk.open(request.payment()) : desk.open(request);
         Answer answer = desk.decide(page, command);

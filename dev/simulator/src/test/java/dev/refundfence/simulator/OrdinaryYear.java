@@ -163,7 +163,7 @@ record OrdinaryYear(
                 return "next_send:pending";
             }
             return switch (perMille) {
-                case 50, 51, 52, 53, 54, 55, 56, 57, 58, 59 -> "next_send:reply_lost";
+                case 50, 51, 52, 53, 54, 55, 56, 57, 58, 59 -> "next_send:response_lost";
                 case 60, 61 -> "next_send:request_lost";
                 case 62, 63, 64, 65, 66 -> "next_send:rate_limited";
                 case 67, 68, 69, 70, 71 -> "next_send:declined";

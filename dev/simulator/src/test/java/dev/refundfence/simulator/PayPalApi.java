@@ -2,8 +2,8 @@ package dev.refundfence.simulator;
 
 import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.provider.Json;
-import dev.refundfence.simulator.Provider.Refusal;
-import dev.refundfence.simulator.Provider.Reply;
+import dev.refundfence.simulator.Provider.Rejection;
+import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;
 import dev.refundfence.simulator.Provider.Webhook;
 import dev.refundfence.simulator.Truth.Payout;
@@ -79,15 +79,17 @@ final class PayPalApi implements Api {
     }
 
     private Response send(Provider provider, Json order) {
-        Reply reply = provider.send(order.string("custom_id"), Api.cents(order.string("amount", "value")));
-        if (reply == null) {
+        ResponseMode response = provider.send(order.string("custom_id"), Api.cents(order.string("amount", "value")));
+        if (response == null) {
             return SILENCE;
         }
-        return reply.refusal() == null ? new Response(201, refund(reply.refund())) : refusal(reply.refusal());
+        return response.rejection() == null
+                ? new Response(201, refund(response.refund()))
+                : rejection(response.rejection());
     }
 
-    private static Response refusal(Refusal refusal) {
-        return switch (refusal) {
+    private static Response rejection(Rejection rejection) {
+        return switch (rejection) {
             case DISPUTED -> unprocessable("REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
             case ALREADY_REFUNDED -> unprocessable("CAPTURE_FULLY_REFUNDED");
             case TOO_LARGE -> unprocessable("REFUND_AMOUNT_EXCEEDED");

@@ -125,7 +125,7 @@ final class Play implements Workers.Surroundings {
         }
     }
 
-    /** Returns false if the move is not possible now, or the product refuses it. */
+    /** Returns false if the move is not possible now, or the product rejects it. */
     private boolean make(Move move) {
         return switch (move.kind()) {
             case ASK -> shop.ask(move);
@@ -137,7 +137,7 @@ final class Play implements Workers.Surroundings {
             case MISSTATE_CURRENCY -> scenario.isAt(Brand.STRIPE) && shop.misstateCurrency();
             case STRANGER_ASKS -> scenario.isAt(Brand.STRIPE) && shop.askAsStranger(move);
             case NEXT_SEND -> provider.spoilNextSend(move);
-            case LOOK_UPS -> provider.switchLookUps(move);
+            case LOOKUPS -> provider.switchLookups(move);
             case COMPLETE -> provider.complete(move);
             case RETURN -> provider.giveBack(move);
             case TAKE_BACK -> provider.takeFailureBack(move);
@@ -283,7 +283,7 @@ final class Play implements Workers.Surroundings {
                     open.payment(), "nobody can close the case " + open.reason(), String.valueOf(open.key())));
             checkResult();
         }
-        checker.requireAnnounced(product::announcedOutsideMoney);
+        checker.requireAnnounced(product::announcedExternalMoney);
         batches.atEnd(desk::inbox);
         restore.atEnd();
     }

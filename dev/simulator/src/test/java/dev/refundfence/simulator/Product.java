@@ -31,13 +31,13 @@ import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
@@ -54,16 +54,16 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WebhookMessage;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
@@ -116,9 +116,9 @@ class Product {
                    COALESCE(review_reason, waits_for), state,
                    attempt = 0 AND (first_sent_at IS NOT NULL OR (state = 'cancelled' AND closed_at = created_at)),
                    due_at
-              FROM refund_jobs j WHERE NOT refused
-            UNION ALL SELECT 'lookup', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
-              FROM outflows WHERE next_look_up_at IS NOT NULL
+              FROM refund_jobs j WHERE NOT rejected
+            UNION ALL SELECT 'lookup', id, NULL, NULL, next_lookup_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
+              FROM outflows WHERE next_lookup_at IS NOT NULL
             UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE, NULL
               FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
             UNION ALL SELECT 'payment', 0, payment_id, NULL, read_due_at,
@@ -167,14 +167,14 @@ class Product {
     private record ClosingStep(Fence fence, Verdict verdict) {}
 
     /** A claim that was granted. */
-    record Claim(Request request, ClaimAnswer answer) {}
+    record Claim(Request request, ClaimResult answer) {}
 
     /** The simulator's side of each call to the provider. */
     interface Wire {
         void sendLeaves(String operationKey, String providerPaymentId);
 
-        /** Whether the reply to a send or a lookup arrives. It may stall the worker, or throw. */
-        boolean replyArrives();
+        /** Whether the response to a send or a lookup arrives. It may stall the worker, or throw. */
+        boolean responseArrives();
 
         /** What a read of the payment has seen always arrives. */
         void readReturns();
@@ -182,8 +182,8 @@ class Product {
 
     enum Acceptance {
         ACCEPTED,
-        REFUSED,
-        /** Refused for good under this key. */
+        REJECTED,
+        /** Rejected for good under this key. */
         TOO_LARGE,
         BALANCE_CHANGED,
         OVER_DAILY_LIMIT
@@ -217,7 +217,7 @@ class Product {
      *
      * @param followsHint whether something is in doubt until it is made
      */
-    record LookUp(long id, String payment, Instant dueAt, boolean followsHint) {}
+    record Lookup(long id, String payment, Instant dueAt, boolean followsHint) {}
 
     /**
      * The work that waits.
@@ -229,7 +229,7 @@ class Product {
      */
     record Plan(
             List<Open> refunds,
-            List<LookUp> lookUps,
+            List<Lookup> lookups,
             List<Case> cases,
             Set<Integer> disputed,
             Map<String, RefundState> states) {}
@@ -298,7 +298,7 @@ class Product {
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         var call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         steps = new WorkerSteps(call, new FencedWrites(transactions, "worker", any -> contract));
-        outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
+        outside = new OutflowCalls(new OutflowLookups(transactions, lease), inbox, providers);
         recovery = new Recovery(transactions, new DataLossDetector(transactions), Set.of(PROVIDER));
     }
 
@@ -326,7 +326,7 @@ class Product {
                     }
                     if (result instanceof ProviderResult) {
                         tick();
-                        return wire.replyArrives()
+                        return wire.responseArrives()
                                 ? result
                                 : new ProviderResult(new ProviderOutcome.Unknown("read_timeout"), null);
                     }
@@ -343,21 +343,21 @@ class Product {
         return adapter.gateway().account();
     }
 
-    /** Returns the refusal's message; null if there is none. */
+    /** Returns the rejection's message; null if there is none. */
     String register(Asker asker, Registration registration) {
         tick();
         boolean inKronur = truth.currencyMisstated && asker != Asker.STRANGER;
-        return refusal(requests.registrations().register(request(asker, registration, inKronur)));
+        return rejection(requests.registrations().register(request(asker, registration, inKronur)));
     }
 
     /** As {@link #register}, for the shop. */
     String correct(Registration right) {
         tick();
-        return refusal(requests.registrations().correct(request(Asker.SHOP, right, false)));
+        return rejection(requests.registrations().correct(request(Asker.SHOP, right, false)));
     }
 
-    private static String refusal(RegisterAnswer answer) {
-        return answer instanceof RegisterAnswer.Refused refused ? refused.message() : null;
+    private static String rejection(RegistrationResult answer) {
+        return answer instanceof RegistrationResult.Rejected rejected ? rejected.message() : null;
     }
 
     private ValidPaymentRequest request(Asker asker, Registration given, boolean inKronur) {
@@ -391,14 +391,14 @@ class Product {
                 request.isForAll,
                 seenBalance(request));
         return switch (requests.accept(asked, operator == null ? Requester.SHOP : new Requester.Operator(operator))) {
-            case AcceptAnswer.Refused refused ->
-                switch (refused.code()) {
+            case IntakeResult.Rejected rejected ->
+                switch (rejected.code()) {
                     case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
                     case EXCEEDS_REFUNDABLE -> Acceptance.TOO_LARGE;
                     case BALANCE_CHANGED -> Acceptance.BALANCE_CHANGED;
-                    default -> Acceptance.REFUSED;
+                    default -> Acceptance.REJECTED;
                 };
-            case AcceptAnswer.Conflict conflict -> throw new IllegalStateException("a key has changed its meaning");
+            case IntakeResult.Conflict conflict -> throw new IllegalStateException("a key has changed its meaning");
             default -> Acceptance.ACCEPTED;
         };
     }
@@ -429,11 +429,11 @@ class Product {
         return cancellation(new Withdrawals(transactions).cancelFromWorkflow(key(request)));
     }
 
-    private static Cancellation cancellation(CancelAnswer answer) {
+    private static Cancellation cancellation(CancellationResult answer) {
         return switch (answer) {
-            case CancelAnswer.Cancelled cancelled -> Cancellation.CANCELLED;
-            case CancelAnswer.CancelledBeforeRequest tombstone -> Cancellation.CANCELLED;
-            case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
+            case CancellationResult.Cancelled cancelled -> Cancellation.CANCELLED;
+            case CancellationResult.CancelledBeforeRequest tombstone -> Cancellation.CANCELLED;
+            case CancellationResult.InProgress inProgress -> Cancellation.IN_PROGRESS;
             default -> Cancellation.TOO_LATE;
         };
     }
@@ -470,8 +470,8 @@ class Product {
                 refund.string("operation_key"), heard, Objects.requireNonNullElse(refund.number("moved_minor"), 0L));
     }
 
-    /** The ids of the outside money that the shop's events have announced, and have not taken back. */
-    Set<String> announcedOutsideMoney() {
+    /** The ids of the external money that the shop's events have announced, and have not taken back. */
+    Set<String> announcedExternalMoney() {
         Set<String> ids = new HashSet<>();
         stage.observe(
                 "SELECT type, payload FROM outbox_events WHERE type LIKE 'outside.%' ORDER BY id",
@@ -490,7 +490,7 @@ class Product {
 
     Books books(int payment) {
         return payments.find(SHOP, paymentId(payment))
-                .map(stored -> new Books(stored.refundedMinor() + stored.outsideMinor(), stored.reservedMinor()))
+                .map(stored -> new Books(stored.refundedMinor() + stored.externalMinor(), stored.reservedMinor()))
                 .orElse(new Books(0, 0));
     }
 
@@ -520,7 +520,7 @@ class Product {
 
     private void addToPlan(Row row) {
         switch (row.kind()) {
-            case "lookup" -> plan.lookUps().add(new LookUp(row.id(), row.payment(), row.at(), row.flag()));
+            case "lookup" -> plan.lookups().add(new Lookup(row.id(), row.payment(), row.at(), row.flag()));
             case "case" -> plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
             case "payment" -> addPaymentToPlan(row);
             default -> {
@@ -542,7 +542,7 @@ class Product {
         int payment = payment(row.payment());
 
         if (row.at() != null) {
-            plan.lookUps().add(new LookUp(0, row.payment(), row.at(), "awaited".equals(row.state())));
+            plan.lookups().add(new Lookup(0, row.payment(), row.at(), "awaited".equals(row.state())));
         }
 
         if (row.flag()) {
@@ -586,7 +586,7 @@ class Product {
      */
     boolean work(Request request, boolean cancelIsPending, Consumer<String> reached) {
         tick();
-        ClaimAnswer answer = claims.claim(key(request), UUID.randomUUID(), null);
+        ClaimResult answer = claims.claim(key(request), UUID.randomUUID(), null);
         workflowSees(answer.refund());
         if (answer.fence() == null) {
             return false;
@@ -617,16 +617,16 @@ class Product {
         write(step);
     }
 
-    Verdict call(ClaimAnswer claim) {
+    Verdict call(ClaimResult claim) {
         return steps.call(claim.fence(), claim.refund().nextAction()).verdict();
     }
 
     private void write(ClosingStep step) {
-        WriteAnswer answer = ClosingSteps.follow(
+        WriteResult answer = ClosingSteps.follow(
                 step.verdict(),
-                verdict -> verdict == Verdict.SUPERSEDED ? WriteAnswer.SUPERSEDED : steps.write(step.fence(), verdict));
+                verdict -> verdict == Verdict.SUPERSEDED ? WriteResult.SUPERSEDED : steps.write(step.fence(), verdict));
         // Any other result may go to a stalled worker, whose workflow has continued without it.
-        if (answer.result() == WriteAnswer.Result.APPLIED) {
+        if (answer.result() == WriteResult.Result.APPLIED) {
             workflowSees(answer.refund());
         }
     }
@@ -647,7 +647,7 @@ class Product {
         afterTimeout.clear();
     }
 
-    void lookUp(LookUp due) {
+    void lookUp(Lookup due) {
         tick();
         if (due.payment() == null) {
             outside.lookUp(PROVIDER, due.id());

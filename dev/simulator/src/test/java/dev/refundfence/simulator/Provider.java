@@ -29,7 +29,7 @@ import java.util.Set;
  */
 final class Provider {
 
-    enum Refusal {
+    enum Rejection {
         DISPUTED,
         ALREADY_REFUNDED,
         TOO_LARGE,
@@ -40,16 +40,16 @@ final class Provider {
         DUPLICATE
     }
 
-    /** The reply to a send. One of the two is null. */
-    record Reply(Shown refund, Refusal refusal) {}
+    /** The response to a send. One of the two is null. */
+    record ResponseMode(Shown refund, Rejection rejection) {}
 
     /** A payout as it was at some moment. {@code refundedSoFar}: the payment's total without later refunds, as PayPal shows it. */
     record Shown(Payout payout, Status status, int revivals, long refundedSoFar) {}
 
     /**
-     * What the replies to one call of the adapter have shown. They reach the product unless {@code isLost}.
+     * What the responses to one call of the adapter have shown. They reach the product unless {@code isLost}.
      *
-     * @param isOvertaken whether the call's webhooks arrive before its reply
+     * @param isOvertaken whether the call's webhooks arrive before its response
      */
     record Call(List<Shown> shown, boolean isLost, boolean isOvertaken) {}
 
@@ -63,7 +63,7 @@ final class Provider {
 
     record Webhook(int number, Shown about, Form form, long refundedCents, Instant at) {}
 
-    private record Kept(Reply reply, Instant since) {}
+    private record Kept(ResponseMode response, Instant since) {}
 
     private record Arrival(Instant at, Runnable execution) {}
 
@@ -109,8 +109,8 @@ final class Provider {
 
     // What the provider's API calls
 
-    /** Null if no reply comes. {@code reference} is the idempotency key. */
-    Reply send(String reference, long cents) {
+    /** Null if no response comes. {@code reference} is the idempotency key. */
+    ResponseMode send(String reference, long cents) {
         Request request = sending;
         checker.sendStarts(request, cents);
         if (request.sends++ == 0) {
@@ -121,10 +121,10 @@ final class Provider {
         request.sendFaults += faults.size();
         if (faults.contains("rate_limited")) {
             truth.say("  " + request.key + " is sent, and gets HTTP 429.");
-            return new Reply(null, Refusal.RATE_LIMITED);
+            return new ResponseMode(null, Rejection.RATE_LIMITED);
         }
         if (faults.contains("request_lost")) {
-            return noReply(request, "  " + request.key + " is sent, and the request is lost.");
+            return noResponse(request, "  " + request.key + " is sent, and the request is lost.");
         }
         if (faults.contains("request_late")) {
             Instant last = truth.now.plus(contract.timeLimits().maxInFlight()).minusSeconds(60);
@@ -133,84 +133,84 @@ final class Provider {
                 truth.hanging.remove(request);
                 execute(request, reference, cents, faults);
             }));
-            return noReply(request, "  " + request.key + " is sent, and the request hangs in the network.");
+            return noResponse(request, "  " + request.key + " is sent, and the request hangs in the network.");
         }
-        Reply reply = execute(request, reference, cents, faults);
+        ResponseMode response = execute(request, reference, cents, faults);
         if (faults.contains("overtaken")) {
             isOvertaken = true;
             truth.sentFor(request).stream()
                     .filter(own -> own.status == Status.PENDING)
                     .forEach(this::complete);
         }
-        if (faults.contains("reply_lost")) {
-            return noReply(request, "  The reply is lost.");
+        if (faults.contains("response_lost")) {
+            return noResponse(request, "  The response is lost.");
         }
-        shownInCall.addAll(impliedBy(reply, request.payment()));
-        return reply;
+        shownInCall.addAll(impliedBy(response, request.payment()));
+        return response;
     }
 
-    private Reply noReply(Request request, String line) {
+    private ResponseMode noResponse(Request request, String line) {
         request.wasUnanswered = true;
         callIsLost = true;
         truth.say(line);
         return null;
     }
 
-    private List<Shown> impliedBy(Reply reply, int payment) {
-        if (reply.refusal() == null) {
-            return List.of(reply.refund());
+    private List<Shown> impliedBy(ResponseMode response, int payment) {
+        if (response.rejection() == null) {
+            return List.of(response.refund());
         }
         return show(truth.payoutsOf(
                 payment,
                 payout -> payout.isLive()
-                        && (reply.refusal() == Refusal.DISPUTED
+                        && (response.rejection() == Rejection.DISPUTED
                                 ? payout.way == Way.DISPUTE
-                                : reply.refusal() == Refusal.ALREADY_REFUNDED && payout.isRefund())));
+                                : response.rejection() == Rejection.ALREADY_REFUNDED && payout.isRefund())));
     }
 
-    private Reply execute(Request request, String reference, long cents, Set<String> faults) {
+    private ResponseMode execute(Request request, String reference, long cents, Set<String> faults) {
         Resend resend = contract.key().resend();
         Kept kept = keys.get(reference);
         if (kept != null && kept.since().plus(contract.key().life()).isAfter(truth.now)) {
-            Shown earlier = kept.reply().refund();
+            Shown earlier = kept.response().refund();
             if (resend == Resend.EXECUTES_FAILED_AGAIN
                     && earlier != null
                     && !earlier.payout().isLive()) {
                 revive(earlier.payout(), Status.PAID, "  The provider executes " + earlier.payout().id + " again.");
-                return new Reply(show(earlier.payout()), null);
+                return new ResponseMode(show(earlier.payout()), null);
             }
             truth.say("  The provider repeats its answer to " + request.key + ".");
-            return kept.reply();
+            return kept.response();
         }
-        Refusal refusal = refusal(request.payment(), cents, faults);
-        request.refusal = refusal == null ? request.refusal : refusal;
-        request.wasDeclined |= refusal == Refusal.DECLINED || refusal == Refusal.NO_FUNDS;
-        Reply reply;
-        if (refusal == null || scenario.isAt(ADYEN)) {
-            reply = new Reply(accepted(refund(request, reference, cents, faults, refusal)), null);
+        Rejection rejection = rejection(request.payment(), cents, faults);
+        request.rejection = rejection == null ? request.rejection : rejection;
+        request.wasDeclined |= rejection == Rejection.DECLINED || rejection == Rejection.NO_FUNDS;
+        ResponseMode response;
+        if (rejection == null || scenario.isAt(ADYEN)) {
+            response = new ResponseMode(accepted(refund(request, reference, cents, faults, rejection)), null);
         } else {
-            truth.say("  The provider refuses " + request.key + ": " + words(refusal) + ".");
-            reply = new Reply(null, refusal);
+            truth.say("  The provider rejects " + request.key + ": " + words(rejection) + ".");
+            response = new ResponseMode(null, rejection);
         }
-        if (resend.isAllowed() && (reply.refusal() == null || resend.storesRefusals())) {
-            keys.put(reference, new Kept(reply, truth.now));
+        if (resend.isAllowed() && (response.rejection() == null || resend.storesRejections())) {
+            keys.put(reference, new Kept(response, truth.now));
             truth.hanging.removeIf(copy -> copy == request && resend.keepsFailedRefundsFailed());
         }
-        return reply;
+        return response;
     }
 
-    /** Adyen and Mollie never give the result in their reply. */
+    /** Adyen and Mollie never give the result in their response. */
     private Shown accepted(Payout refund) {
         return scenario.isAt(ADYEN, MOLLIE) ? new Shown(refund, Status.PENDING, 0, 0) : show(refund);
     }
 
-    private Refusal refusal(int payment, long cents, Set<String> faults) {
+    private Rejection rejection(int payment, long cents, Set<String> faults) {
         long left = captured(payment) - refunded(payment);
         if (declinesForDispute(payment, left - cents)) {
-            return Refusal.DISPUTED;
+            return Rejection.DISPUTED;
         }
         if (!scenario.isArchetype() && left < cents) {
-            return left <= 0 ? Refusal.ALREADY_REFUNDED : Refusal.TOO_LARGE;
+            return left <= 0 ? Rejection.ALREADY_REFUNDED : Rejection.TOO_LARGE;
         }
         Instant recently = truth.now.minus(EQUAL_REFUNDS_APART);
         if (scenario.isAt(MOLLIE)
@@ -218,11 +218,11 @@ final class Provider {
                                 payment,
                                 other -> other.isRefund() && other.cents == cents && other.madeAt.isAfter(recently))
                         > 0) {
-            return Refusal.DUPLICATE;
+            return Rejection.DUPLICATE;
         }
         return faults.contains("no_funds") || truth.sellersWithoutFunds.contains(payment)
-                ? Refusal.NO_FUNDS
-                : faults.contains("declined") ? Refusal.DECLINED : null;
+                ? Rejection.NO_FUNDS
+                : faults.contains("declined") ? Rejection.DECLINED : null;
     }
 
     /** Stripe and Adyen refund what a lost dispute has left of the payment. PayPal refunds nothing after a chargeback. */
@@ -232,20 +232,20 @@ final class Provider {
                 || (lost > 0 && (scenario.isAt(PAYPAL) || (scenario.isAt(STRIPE, ADYEN) && lost > leftAfterRefund)));
     }
 
-    private Payout refund(Request request, String reference, long requested, Set<String> faults, Refusal refusal) {
+    private Payout refund(Request request, String reference, long requested, Set<String> faults, Rejection rejection) {
         long cents = requested + (faults.contains("pays_more") ? 2_500 : faults.contains("pays_less") ? -500 : 0);
-        Status status = refusal != null || faults.contains("fails")
+        Status status = rejection != null || faults.contains("fails")
                 ? Status.FAILED
                 : faults.contains("pending") || faults.contains("overtaken") ? Status.PENDING : Status.PAID;
         Payout payout = pay(Way.SENT, request.item, cents, status);
         payout.request = request;
         payout.reference = reference;
-        payout.refusal = refusal;
+        payout.rejection = rejection;
 
         String verb = switch (status) {
             case PAID -> "pays";
             case PENDING -> "accepts as pending";
-            case FAILED -> refusal == null ? "fails" : "receives, and refuses (" + words(refusal) + ")";
+            case FAILED -> rejection == null ? "fails" : "receives, and rejects (" + words(rejection) + ")";
         };
         change(
                 payout,
@@ -254,7 +254,7 @@ final class Provider {
         return payout;
     }
 
-    /** Whether this lookup gets no reply. */
+    /** Whether this lookup gets no response. */
     boolean isSilent() {
         callIsLost |= truth.silent || contract.lookup().ways().isEmpty();
         return callIsLost;
@@ -365,12 +365,12 @@ final class Provider {
     // The moves
 
     boolean spoilNextSend(Move move) {
-        // Adyen's adapter takes HTTP 429 for a lost reply.
+        // Adyen's adapter takes HTTP 429 for a lost response.
         boolean possible = !(move.how().equals("rate_limited") && scenario.isAt(ADYEN));
         return possible && nextSend.add(move.how()) && truth.fault("The next send will go wrong: " + move.how() + ".");
     }
 
-    boolean switchLookUps(Move move) {
+    boolean switchLookups(Move move) {
         boolean before = truth.silent;
         truth.silent = move.how().equals("silent") && !scenario.isAt(ADYEN);
 
@@ -433,7 +433,7 @@ final class Provider {
     boolean takeFailureBack(Move move) {
         Payout failed = move.pick(truth.payouts(payout -> payout.isRefund()
                 && payout.status == Status.FAILED
-                && payout.refusal == null
+                && payout.rejection == null
                 && !payout.reversed
                 && !payout.hasVanished
                 && payout.revivals == 0
@@ -623,7 +623,7 @@ final class Provider {
         return shown;
     }
 
-    private static String words(Refusal refusal) {
-        return refusal.name().toLowerCase(Locale.ROOT);
+    private static String words(Rejection rejection) {
+        return rejection.name().toLowerCase(Locale.ROOT);
     }
 }

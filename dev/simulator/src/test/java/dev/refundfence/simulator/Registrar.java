@@ -70,18 +70,18 @@ final class Registrar {
         return product.api.paymentIds(payment).getFirst();
     }
 
-    /** Registers the payment with its earlier refunds. Returns the refusal; null if there is none. */
+    /** Registers the payment with its earlier refunds. Returns the rejection; null if there is none. */
     String declare(int payment, List<EarlierRefund> history) {
-        String refusal = product.register(
+        String rejection = product.register(
                 Asker.SHOP, new Registration(payment, providersId(payment), truth.stated[payment], history));
         Provider.Call read = provider.endCall();
-        if (refusal == null) {
+        if (rejection == null) {
             registered.add(payment);
             read.shown().forEach(provider::received);
             // As after any read that has shown a dispute.
             truth.now = truth.now.plusSeconds(2);
         }
-        return refusal;
+        return rejection;
     }
 
     /** Asks for the refund, after its payment's registration or with it. */
@@ -149,9 +149,9 @@ final class Registrar {
 
     private void registerCapture(int payment) {
         truth.stated[payment] = truth.captured[payment];
-        String refusal = product.register(Asker.SHOP, asBelieved(payment));
-        if (refusal != null) {
-            violations.inTiers1And2(payment, "a further capture is rejected", refusal);
+        String rejection = product.register(Asker.SHOP, asBelieved(payment));
+        if (rejection != null) {
+            violations.inTiers1And2(payment, "a further capture is rejected", rejection);
         }
     }
 
@@ -216,11 +216,11 @@ final class Registrar {
         boolean isUnused = truth.requests.isEmpty()
                 && truth.payouts.isEmpty()
                 && product.refundable(0).isPresent();
-        String refusal = product.correct(new Registration(0, providersId(0), Truth.CAPTURED, List.of()));
-        truth.say("The shop corrects the payment" + (refusal == null ? "." : ", and is refused: " + refusal));
-        if (refusal != null) {
+        String rejection = product.correct(new Registration(0, providersId(0), Truth.CAPTURED, List.of()));
+        truth.say("The shop corrects the payment" + (rejection == null ? "." : ", and is rejected: " + rejection));
+        if (rejection != null) {
             if (isUnused) {
-                violations.inTiers1And2(0, "the correction of an unused payment is rejected", refusal);
+                violations.inTiers1And2(0, "the correction of an unused payment is rejected", rejection);
             }
             return false;
         }
@@ -236,7 +236,7 @@ final class Registrar {
 
     /**
      * Returns whether the scenario goes on. A send that follows an uncorrected mistake is the shop's fault, and ends it. The correction must
-     * then be refused, because the request is on its way.
+     * then be rejected, because the request is on its way.
      */
     boolean sendLeaves(Request request, String providerPaymentId) {
         boolean isWrongPayment = !providerPaymentId.equals(providersId(request.payment()));

@@ -166,7 +166,7 @@ final class Restore {
         }
     }
 
-    /** A refusal that is not final leaves the request lost, and the shop tries again at the end. */
+    /** A rejection that is not final leaves the request lost, and the shop tries again at the end. */
     private void repeatRequest(Request request) {
         Acceptance answer = registrar.ask(request);
         truth.say("The shop repeats %s: %s.".formatted(request.key, answer));
@@ -181,10 +181,10 @@ final class Restore {
             request.isLost = false;
             request.wasTooLarge = true;
 
-            request.heard = request.heard == Heard.CANCELLED ? Heard.CANCELLED : Heard.REFUSED;
+            request.heard = request.heard == Heard.CANCELLED ? Heard.CANCELLED : Heard.REJECTED;
             if (!truth.sentFor(request).isEmpty()) {
                 violations.inTiers1And2(
-                        request.payment(), "a refund that was paid before a restore is refused for good", request.key);
+                        request.payment(), "a refund that was paid before a restore is rejected for good", request.key);
             }
         }
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A kind of provider and a list of moves. As text: {@code stripe,next_send:reply_lost,ask:30}.
+ * A kind of provider and a list of moves. As text: {@code stripe,next_send:response_lost,ask:30}.
  *
  * @param provider a {@link Brand} or an {@link Archetype} in lower case, or {@link #WITH_SELLERS}
  */

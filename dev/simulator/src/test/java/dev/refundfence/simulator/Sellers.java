@@ -5,7 +5,7 @@ import java.util.Set;
 /** The sellers of a platform, one for each payment. A seller revokes the shop's access, or runs out of money, and later fixes that. */
 record Sellers(Truth truth, Scenario scenario, Registrar registrar, Product product) {
 
-    /** The payment is registered first, because a disconnected seller's payment is simply refused. */
+    /** The payment is registered first, because a disconnected seller's payment is simply rejected. */
     boolean disconnect() {
         if (!scenario.hasSellers() || truth.disconnectedSellers.contains(truth.payment)) {
             return false;

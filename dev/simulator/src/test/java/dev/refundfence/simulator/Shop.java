@@ -203,7 +203,7 @@ final class Shop {
     boolean repeatRejected() {
         listen();
         List<Request> rejected = truth.requests(request -> request.asker == Asker.SHOP
-                && request.heard == Heard.REFUSED
+                && request.heard == Heard.REJECTED
                 && !request.isLine
                 && !request.isWithdrawn
                 && !truth.isWithdrawn(request.key)
@@ -226,13 +226,13 @@ final class Shop {
         long unapproved = unapproved(request.payment());
         Acceptance answer = registrar.ask(request);
         if (answer != Acceptance.ACCEPTED) {
-            request.heard = Heard.REFUSED;
+            request.heard = Heard.REJECTED;
             truth.say("  It is rejected: " + answer + ".");
             if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
                 request.wasTooLarge = true;
                 checker.rejected(request);
             }
-            request.mayBeRepeated = answer == Acceptance.REFUSED;
+            request.mayBeRepeated = answer == Acceptance.REJECTED;
             return true;
         }
         request.heard = Heard.ACCEPTED;

@@ -6,7 +6,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -229,7 +229,7 @@ class SimulatorTest {
     private static Product sendingUnfenced(Stage stage, Scenario scenario, Truth truth, Product.Wire wire) {
         return new Product(stage, scenario, truth, wire) {
             @Override
-            Verdict call(ClaimAnswer claim) {
+            Verdict call(ClaimResult claim) {
                 if (claim.refund().nextAction() == NextAction.SEND) {
                     RefundKey key = key(truth.requests.getFirst());
                     Function<String, SendRequest> send = text -> new SendRequest(

@@ -154,7 +154,7 @@ final class Stage implements AutoCloseable {
         return transactions;
     }
 
-    /** The scenario's adapter. Its timeouts are so long that a slow machine loses no reply. */
+    /** The scenario's adapter. Its timeouts are so long that a slow machine loses no response. */
     Adapter adapter(Scenario scenario) {
         return adapters.computeIfAbsent(scenario.provider(), any -> {
             Duration patience = Duration.ofMinutes(5);

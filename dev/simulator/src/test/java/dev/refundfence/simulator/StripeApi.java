@@ -3,8 +3,8 @@ package dev.refundfence.simulator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.stripe.net.Webhook.Util;
-import dev.refundfence.simulator.Provider.Refusal;
-import dev.refundfence.simulator.Provider.Reply;
+import dev.refundfence.simulator.Provider.Rejection;
+import dev.refundfence.simulator.Provider.ResponseMode;
 import dev.refundfence.simulator.Provider.Shown;
 import dev.refundfence.simulator.Provider.Webhook;
 import dev.refundfence.simulator.Truth.Payout;
@@ -53,9 +53,9 @@ final class StripeApi implements Api {
 
     @Override
     public Response answer(Provider provider, String method, String path, String query, String body) {
-        Response refusal = hasSellers ? refusalOfAccount(provider, path, query + body) : null;
-        if (refusal != null) {
-            return refusal;
+        Response rejection = hasSellers ? rejectionOfAccount(provider, path, query + body) : null;
+        if (rejection != null) {
+            return rejection;
         }
         if (method.equals("POST")) {
             return send(provider, body);
@@ -80,7 +80,7 @@ final class StripeApi implements Api {
     }
 
     /** Null if the request acts for the seller that has its object, and may. */
-    private Response refusalOfAccount(Provider provider, String path, String parameters) {
+    private Response rejectionOfAccount(Provider provider, String path, String parameters) {
         String named = provider.accountHeader;
         if (IntStream.range(0, Truth.PAYMENTS)
                 .anyMatch(payment -> seller(payment).equals(named) && provider.isDisconnected(payment))) {
@@ -100,15 +100,16 @@ final class StripeApi implements Api {
         Map<String, String> fields = Stream.of(URLDecoder.decode(form, UTF_8).split("&"))
                 .map(field -> field.split("=", 2))
                 .collect(Collectors.toMap(field -> field[0], field -> field[1]));
-        Reply reply = provider.send(fields.get("metadata[provider_key]"), Long.parseLong(fields.get("amount")));
-        if (reply == null) {
+        ResponseMode response =
+                provider.send(fields.get("metadata[provider_key]"), Long.parseLong(fields.get("amount")));
+        if (response == null) {
             return SILENCE;
         }
-        return reply.refusal() == null ? Response.ok(json(reply.refund())) : refusal(reply.refusal());
+        return response.rejection() == null ? Response.ok(json(response.refund())) : rejection(response.rejection());
     }
 
-    private static Response refusal(Refusal refusal) {
-        return switch (refusal) {
+    private static Response rejection(Rejection rejection) {
+        return switch (rejection) {
             case DISPUTED -> error(400, "charge_disputed");
             case ALREADY_REFUNDED -> error(400, "charge_already_refunded");
             case TOO_LARGE -> error(400, "amount_too_large");

@@ -52,7 +52,7 @@ enum Tier {
     /** A decline that follows from another event, such as a dispute, is not an event of its own. */
     private static boolean isExceptional(Payout payout) {
         return payout.way == Way.SENT
-                ? payout.refusal == null && (payout.status == Status.FAILED || payout.cents != payout.request.cents)
+                ? payout.rejection == null && (payout.status == Status.FAILED || payout.cents != payout.request.cents)
                 : payout.isExternal();
     }
 

@@ -130,7 +130,7 @@ final class Truth {
 
     /** The last thing that a caller heard of its request. */
     enum Heard {
-        REFUSED("was refused"),
+        REJECTED("was rejected"),
         ACCEPTED("is open"),
         SUCCEEDED("was reported as paid"),
         FAILED("was reported as failed"),
@@ -145,7 +145,7 @@ final class Truth {
         }
 
         boolean isUnpaid() {
-            return this == REFUSED || this == FAILED || this == RETURNED || this == CANCELLED;
+            return this == REJECTED || this == FAILED || this == RETURNED || this == CANCELLED;
         }
     }
 
@@ -171,7 +171,7 @@ final class Truth {
         /** The shop, one batch, or one request at the desk. */
         String requester;
 
-        Heard heard = Heard.REFUSED;
+        Heard heard = Heard.REJECTED;
         long heardCents;
 
         /** All that its caller has heard since the acceptance. */
@@ -194,10 +194,10 @@ final class Truth {
         boolean inKronur;
         boolean approved;
 
-        /** Why the provider last refused one of its sends; null if it never did. */
-        Provider.Refusal refusal;
+        /** Why the provider last rejected one of its sends; null if it never did. */
+        Provider.Rejection rejection;
 
-        /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
+        /** Whether it was rejected for good. A repeat gets that rejection again, even after a further capture. */
         boolean wasTooLarge;
         /** Whether its latest rejection was temporary, such as while a report is checked. */
         boolean mayBeRepeated;
@@ -276,8 +276,8 @@ final class Truth {
         /** Whether it was cancelled while it was pending, and the provider no longer shows it anywhere. */
         boolean hasVanished;
 
-        /** Why Adyen refused it after receiving it; else null. */
-        Provider.Refusal refusal;
+        /** Why Adyen rejected it after receiving it; else null. */
+        Provider.Rejection rejection;
 
         /** The provider key that it was sent under; null unless the product sent it. */
         String reference;

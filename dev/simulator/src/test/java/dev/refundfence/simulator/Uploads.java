@@ -76,7 +76,7 @@ record Uploads(Truth truth, Scenario scenario, Desk desk) {
     boolean uploadTrueFile() {
         List<Line> lines = new ArrayList<>();
         List<Payout> settled = truth.payouts(payout -> payout.status != Status.PENDING
-                && payout.refusal == null
+                && payout.rejection == null
                 && !payout.hasVanished
                 && (payout.isRefund() || (payout.way == Way.DISPUTE && payout.isLive())));
         if (settled.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.refundfence.simulator;
 
 import dev.refundfence.simulator.Product.Cancellation;
 import dev.refundfence.simulator.Product.Claim;
-import dev.refundfence.simulator.Product.LookUp;
+import dev.refundfence.simulator.Product.Lookup;
 import dev.refundfence.simulator.Product.Open;
 import dev.refundfence.simulator.Product.Plan;
 import dev.refundfence.simulator.Provider.Call;
@@ -72,7 +72,7 @@ final class Workers implements Product.Wire {
     private final Checker checker;
     private final Surroundings surroundings;
 
-    /** The refunds whose claim was refused since the last move, as during a pause. The dispatcher would not admit them. */
+    /** The refunds whose claim was rejected since the last move, as during a pause. The dispatcher would not admit them. */
     private final Set<Open> turnedAway = new HashSet<>();
 
     /** The refunds whose workflow was cancelled, until they are cancelled or it is too late. */
@@ -154,9 +154,9 @@ final class Workers implements Product.Wire {
             runWorkflow(wokenRun.get());
             return true;
         }
-        Optional<LookUp> lookUp = plan().lookUps().stream()
+        Optional<Lookup> lookUp = plan().lookups().stream()
                 .filter(due -> !due.dueAt().isAfter(truth.now))
-                .max(Comparator.comparing(LookUp::dueAt).thenComparing(LookUp::id));
+                .max(Comparator.comparing(Lookup::dueAt).thenComparing(Lookup::id));
         if (lookUp.isPresent()) {
             product.lookUp(lookUp.get());
             return true;
@@ -269,7 +269,7 @@ final class Workers implements Product.Wire {
         Stream<Instant> forRefunds = Stream.concat(timers().map(Open::dueAt), provider.nextArrival().stream())
                 .map(due -> firstRound(truth.silent ? FEW_ROUNDS : ROUNDS, due));
         Stream<Instant> forHints =
-                plan().lookUps().stream().filter(LookUp::followsHint).map(due -> firstRound(FEW_ROUNDS, due.dueAt()));
+                plan().lookups().stream().filter(Lookup::followsHint).map(due -> firstRound(FEW_ROUNDS, due.dueAt()));
         return Stream.concat(forRefunds, forHints)
                 .min(Comparator.naturalOrder())
                 .orElse(null);
@@ -393,7 +393,7 @@ final class Workers implements Product.Wire {
     }
 
     @Override
-    public boolean replyArrives() {
+    public boolean responseArrives() {
         network.requireWorking();
         Call call = provider.endCall();
         Request sent = provider.sending;
@@ -403,7 +403,7 @@ final class Workers implements Product.Wire {
             sent.sendFaults++;
         }
         if (call.isOvertaken() && !provider.prompt.isEmpty()) {
-            truth.say("  The webhooks overtake the reply.");
+            truth.say("  The webhooks overtake the response.");
             deliverPrompt();
         }
         reached("in_call");

@@ -16,15 +16,15 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.TransactionResult;
 import java.util.ArrayList;
@@ -81,10 +81,10 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         for (CheckedLine line : lines) {
             LineStep step;
             if (newerFiles.listKeyOf(line)) {
-                step = refuse(line, LineResult.IN_NEWER_FILE, IN_NEWER_FILE_MESSAGE);
+                step = reject(line, LineResult.IN_NEWER_FILE, IN_NEWER_FILE_MESSAGE);
             } else if (withdrawn.stream()
                     .anyMatch(other -> isSamePayment(other, line) && other.mayBeIncludedIn(line.request()))) {
-                step = refuse(line, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
+                step = reject(line, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
             } else {
                 step = accept(line);
             }
@@ -165,19 +165,19 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 : Math.clamp(Math.round(SECONDS_IN_FLIGHT / secondsPerRefund), MIN_IN_FLIGHT, MAX_IN_FLIGHT);
     }
 
-    private LineStep refuse(CheckedLine line, String code, String message) {
+    private LineStep reject(CheckedLine line, String code, String message) {
         return transactions.write(sql -> {
             if (lockIfUnchanged(sql) == null || !line.stopWaiting(sql)) {
                 return LineStep.OVERTAKEN;
             }
-            line.storeRefused(sql, code, message);
+            line.storeRejected(sql, code, message);
             return LineStep.DONE;
         });
     }
 
     private LineStep accept(CheckedLine line) {
         BatchVerdictsRecord checked = line.checked();
-        RegisterAnswer registration = checked.getCapturedMinor() == null
+        RegistrationResult registration = checked.getCapturedMinor() == null
                 ? null
                 : new PaymentIntake(transactions)
                         .registerIfUnknown(
@@ -189,12 +189,12 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
 
-            if (registration instanceof RegisterAnswer.AlreadyRegistered(StoredPayment stored)) {
+            if (registration instanceof RegistrationResult.AlreadyRegistered(StoredPayment stored)) {
                 line.storePaymentId(sql, stored.payment().paymentId());
             }
             if (isPaymentCorrected(sql, line)) {
-                line.storeRefused(sql, RefusalCode.PAYMENT_CONFLICT.word(), PAYMENT_CORRECTED_MESSAGE);
-            } else if (!storeRefundOrRefusal(sql, line, registration)) {
+                line.storeRejected(sql, RejectionCode.PAYMENT_CONFLICT.word(), PAYMENT_CORRECTED_MESSAGE);
+            } else if (!storeRefundOrRejection(sql, line, registration)) {
                 return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
             }
             if (row.getPause() == BatchPauseReason.DAILY_LIMIT) {
@@ -223,25 +223,26 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
      * Returns false if the line exceeds the daily limit; the transaction must then be rolled back. {@code registration} is null unless the
      * line carries its payment.
      */
-    private boolean storeRefundOrRefusal(DSLContext sql, CheckedLine line, @Nullable RegisterAnswer registration) {
+    private boolean storeRefundOrRejection(
+            DSLContext sql, CheckedLine line, @Nullable RegistrationResult registration) {
         var requester = new Requester.Batch(batch.getId(), batch.getUploadedBy(), batch.getApprovedBy() != null);
 
         switch (intake.acceptPreviewed(sql, toRefundRequest(line), requester, confirmedMinor(sql, line.checked()))) {
-            case AcceptAnswer.Accepted accepted -> {}
+            case IntakeResult.Accepted accepted -> {}
             // The key had a tombstone, so the line has become a cancelled refund of this batch.
-            case AcceptAnswer.AlreadyAccepted own
+            case IntakeResult.AlreadyAccepted own
             when batch.getId().equals(own.refund().batchId()) -> {}
-            case AcceptAnswer.AlreadyAccepted known -> line.storeKnown(sql);
-            case AcceptAnswer.Conflict conflict -> line.storeRefused(sql, LineResult.KEY_CONFLICT, conflict.message());
-            case AcceptAnswer.Refused refused
-            when refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED -> {
+            case IntakeResult.AlreadyAccepted known -> line.storeKnown(sql);
+            case IntakeResult.Conflict conflict -> line.storeRejected(sql, LineResult.KEY_CONFLICT, conflict.message());
+            case IntakeResult.Rejected rejected
+            when rejected.code() == RejectionCode.DAILY_LIMIT_EXCEEDED -> {
                 return false;
             }
-            case AcceptAnswer.Refused refused
-            when registration instanceof RegisterAnswer.Refused cause ->
-                line.storeRefused(sql, cause.code().word(), cause.message());
-            case AcceptAnswer.Refused refused ->
-                line.storeRefused(sql, refused.code().word(), refused.message());
+            case IntakeResult.Rejected rejected
+            when registration instanceof RegistrationResult.Rejected cause ->
+                line.storeRejected(sql, cause.code().word(), cause.message());
+            case IntakeResult.Rejected rejected ->
+                line.storeRejected(sql, rejected.code().word(), rejected.message());
         }
         return true;
     }

@@ -25,8 +25,8 @@ import dev.refundfence.engine.intake.CaughtUp;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.PaymentPreviews.Shown;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.RegisterAnswer;
-import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.intake.RegistrationResult;
+import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.intake.RejectionMessages;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
@@ -35,9 +35,9 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest.ProviderRef;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
@@ -66,7 +66,7 @@ import org.jspecify.annotations.Nullable;
  * {@code batches.checked_lines}, and only if no other instance has moved that cursor meanwhile.
  *
  * <p>For example, 100.00 were captured, and three lines ask for 30.00, for all that is left, and for 5.00. The second
- * line is resolved to 70.00, and the third is refused. Used for one chunk, by one thread.
+ * line is resolved to 70.00, and the third is rejected. Used for one chunk, by one thread.
  */
 final class BatchCheck {
     private static final int LINES_PER_CHUNK = 500;
@@ -142,11 +142,11 @@ final class BatchCheck {
             verdict.setRefundKey(request == null ? null : latest(request).key());
             try {
                 checkLine(line, request, asked == null ? null : shown, verdict);
-            } catch (RefusedException refused) {
-                RegisterAnswer.Refused refusal = refused.toAnswer();
-                CheckedLine.markRefused(verdict, refusal.code().word(), refusal.message());
+            } catch (RejectedException rejected) {
+                RegistrationResult.Rejected rejection = rejected.toAnswer();
+                CheckedLine.markRejected(verdict, rejection.code().word(), rejection.message());
             }
-            if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
+            if (RejectionCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
                 if (!verdicts.isEmpty()) {
                     break;
                 }
@@ -224,7 +224,7 @@ final class BatchCheck {
     }
 
     /**
-     * Whether to refuse the next unchecked line, whose payment the provider has not shown. For example, PayPal answers 500 for one capture,
+     * Whether to reject the next unchecked line, whose payment the provider has not shown. For example, PayPal answers 500 for one capture,
      * again and again, and the other 99,999 lines must not wait for it. After ten such lines with no ready one between them, the provider is probably down, so
      * the check waits however long that takes.
      */
@@ -238,9 +238,9 @@ final class BatchCheck {
                         && sql.fetchCount(
                                         BATCH_VERDICTS,
                                         BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
-                                        BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED),
+                                        BATCH_VERDICTS.VERDICT.eq(LineVerdict.REJECTED),
                                         BATCH_VERDICTS.LINE.gt(lastReadyLine),
-                                        BATCH_VERDICTS.CODE.eq(RefusalCode.PROVIDER_UNAVAILABLE.word()))
+                                        BATCH_VERDICTS.CODE.eq(RejectionCode.PROVIDER_UNAVAILABLE.word()))
                                 < MAX_UNREADABLE);
     }
 
@@ -282,7 +282,7 @@ final class BatchCheck {
         return lines;
     }
 
-    /** {@code shown} is null if the provider was not asked for this line. Throws a {@link RefusedException} about the payment. */
+    /** {@code shown} is null if the provider was not asked for this line. Throws a {@link RejectedException} about the payment. */
     private void checkLine(
             BatchLinesRecord line,
             BatchLine.@Nullable Request request,
@@ -293,7 +293,7 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.LEFT_OUT);
             verdict.setMessage(line.getErrorMessage());
         } else if (request == null) {
-            CheckedLine.markRefused(verdict, line.getErrorCode(), line.getErrorMessage());
+            CheckedLine.markRejected(verdict, line.getErrorCode(), line.getErrorMessage());
         } else if (latest(request).isWithdrawn()) {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
             verdict.setPaymentId(storedIdOf(request));
@@ -301,7 +301,7 @@ final class BatchCheck {
                     batch.getId(), verdict.getPaymentId(), latest(request).key()));
         } else if (firstLineOfEachVariant.size() > 1) {
             verdict.setPaymentId(storedIdOf(request));
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
                     LineResult.KEY_REPEATED,
                     "operation_key: another line has this key, and may be another refund; give each refund its own key (in an export, name the column for tickets or items as item_column), or delete the wrong line");
@@ -343,7 +343,7 @@ final class BatchCheck {
             return payment;
         }
         if (PaymentTables.toPayment(payment.row).isMovedAway()) {
-            throw new RefusedException(RefusalCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE);
+            throw new RejectedException(RejectionCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE);
         }
         boolean asksForAll = request.amountMinor() == null;
         Money stated = request.payment() == null ? null : request.payment().captured();
@@ -351,8 +351,8 @@ final class BatchCheck {
                 && stated != null
                 && stated.minor() != payment.row.getCapturedMinor()
                 && !providers.payments().readsEachPayment(payment.row.getProvider())) {
-            throw new RefusedException(
-                    RefusalCode.PAYMENT_CONFLICT,
+            throw new RejectedException(
+                    RejectionCode.PAYMENT_CONFLICT,
                     "captured: the payment is registered with "
                             + PaymentTables.toPayment(payment.row).captured()
                             + ", so \"all\" is unclear; give the amount, or correct the payment's registration");
@@ -362,7 +362,7 @@ final class BatchCheck {
             if (shown != null || asksForAll) {
                 PaymentPreviews.Refunded refunded =
                         providers.payments().refunded(PaymentTables.toPayment(payment.row), known, asksForAll);
-                payment.row.setOutsideMinor(Math.min(refunded.minor(), payment.row.getCapturedMinor()));
+                payment.row.setExternalMinor(Math.min(refunded.minor(), payment.row.getCapturedMinor()));
                 payment.row.setUnrefundableMinor(refunded.unrefundableMinor());
                 payment.showsRefundThatMayFail = refunded.mayComeBack();
             }
@@ -385,9 +385,9 @@ final class BatchCheck {
 
     private void checkRefund(BatchLine.Request line, @Nullable ProjectedPayment payment, BatchVerdictsRecord verdict) {
         if (payment == null) {
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
-                    RefusalCode.PAYMENT_UNKNOWN.word(),
+                    RejectionCode.PAYMENT_UNKNOWN.word(),
                     "payment_id: no such payment is registered; correct the id, or add provider and provider_payment_id");
             return;
         }
@@ -413,9 +413,9 @@ final class BatchCheck {
                 && payment.hasRefundThatMayFail()
                 && (amountMinor == null || payment.earlierLinesMinor + amountMinor > intake.mostThatIsAccepted(row))) {
             verdict.setAmountMinor(amountMinor);
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
-                    RefusalCode.BALANCE_UNDECIDED.word(),
+                    RejectionCode.BALANCE_RESERVED.word(),
                     "amount: another refund of the payment is pending, or may have failed;"
                             + " check this batch again when that refund has ended");
             return;
@@ -425,7 +425,7 @@ final class BatchCheck {
                 && stored != null
                 && stored.getState() == RefundState.SUCCEEDED
                 && intake.mostThatIsAccepted(row) > payment.earlierLinesMinor) {
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
                     LineResult.KEY_CONFLICT,
                     "amount: this key has already paid \"all\", but money is left; if it is owed, refund it on its own");
@@ -448,28 +448,28 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
             verdict.setAmountMinor(line.amountMinor());
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
                     LineResult.KEY_CONFLICT,
                     RejectionMessages.conflict(stored, request).message());
         }
     }
 
-    /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
+    /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as rejected and returns null. */
     private @Nullable Long resolveAmountAll(ProjectedPayment payment, BatchVerdictsRecord verdict) {
         if (payment.books != null && AllThatIsLeft.isUndecided(payment.books, Disputes.isDisputed(payment.row))) {
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
-                    RefusalCode.BALANCE_UNDECIDED.word(),
+                    RejectionCode.BALANCE_RESERVED.word(),
                     "amount: another refund of the payment is open, or is reported and not confirmed, so \"all\" is not known yet;"
                             + " give the amount, or upload the line again later");
             return null;
         }
         long left = intake.mostThatIsAccepted(payment.row) - payment.earlierLinesMinor;
         if (left <= 0) {
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
-                    RefusalCode.EXCEEDS_REFUNDABLE.word(),
+                    RejectionCode.EXCEEDS_REFUNDABLE.word(),
                     "amount: nothing is left of the payment; delete the line");
             return null;
         }
@@ -480,7 +480,7 @@ final class BatchCheck {
             BatchLine.Request line, ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
         if (payment.books != null
                 && OccasionKeys.isRefundedUnderOtherKey(request.key().operationKey(), payment.books)) {
-            CheckedLine.markRefused(
+            CheckedLine.markRejected(
                     verdict,
                     LineResult.OCCASION_REFUNDED,
                     "operation_key: an export that was read by other columns has refunded this payment for this occasion;"
@@ -488,12 +488,12 @@ final class BatchCheck {
             return;
         }
         if (payments.withdrawnLines(payment).stream().anyMatch(withdrawn -> withdrawn.mayBeIncludedIn(line))) {
-            CheckedLine.markRefused(verdict, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
+            CheckedLine.markRejected(verdict, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
             return;
         }
-        AcceptAnswer.Refused refused = intake.previewRefusal(request, payment.row, payment.earlierLinesMinor);
-        if (refused != null) {
-            CheckedLine.markRefused(verdict, refused.code().word(), refused.message());
+        IntakeResult.Rejected rejected = intake.previewRejection(request, payment.row, payment.earlierLinesMinor);
+        if (rejected != null) {
+            CheckedLine.markRejected(verdict, rejected.code().word(), rejected.message());
             return;
         }
         long minor = request.amount().minor();
@@ -501,8 +501,10 @@ final class BatchCheck {
         BatchReports.Total total =
                 totals.getOrDefault(group, BatchReports.Total.none(verdict.getProvider(), verdict.getCurrency()));
         if (minor + total.amount().minor() > Money.MAX_MINOR) {
-            CheckedLine.markRefused(
-                    verdict, RefusalCode.AMOUNT_INVALID.word(), "amount: the file's sum is too large; split the file");
+            CheckedLine.markRejected(
+                    verdict,
+                    RejectionCode.AMOUNT_INVALID.word(),
+                    "amount: the file's sum is too large; split the file");
             return;
         }
         Set<LineWarning> warnings = findWarnings(line, minor, payment);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges whether a running batch fails so often that its other lines should wait for a person. For example, a file has wrong ids from line
- * 500 on. Adyen accepts each refund, and refuses it half a minute later. The batch pauses at the refusal of line 525.
+ * 500 on. Adyen accepts each refund, and rejects it half a minute later. The batch pauses at the rejection of line 525.
  *
  * <p>The rule: one cause accounts for more than half of the 50 refunds up to its latest failure, and for at least six. Refunds are taken in
  * the order of their acceptance, so it does not matter how late an answer comes. A refund counts as failed if it has failed, has come back

@@ -33,7 +33,7 @@ public sealed interface BatchLine {
     /**
      * A line that asks for a refund.
      *
-     * @param needsOwnKey whether another line with the same key and values gets both refused; otherwise the later one is skipped
+     * @param needsOwnKey whether another line with the same key and values gets both rejected; otherwise the later one is skipped
      */
     record Parsed(long number, List<String> cells, Request request, boolean needsOwnKey) implements BatchLine {
         public Parsed(long number, List<String> cells, Request request) {
@@ -45,9 +45,9 @@ public sealed interface BatchLine {
     record LeftOut(long number, List<String> cells, String message) implements BatchLine {}
 
     /**
-     * A line with a validation error. Only this line is refused, not its file.
+     * A line with a validation error. Only this line is rejected, not its file.
      *
-     * @param key the line's operation key; null if that is invalid too. Any other line with the same key is also refused
+     * @param key the line's operation key; null if that is invalid too. Any other line with the same key is also rejected
      * @param code a stable word of at most 32 characters, by which the operators' web pages translate the error
      * @param message names the column and the fix
      */

@@ -9,7 +9,7 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,12 +49,12 @@ final class BatchRefunds {
                     Stream.of(
                                     StopReason.UNREACHABLE,
                                     StopReason.ASKED_TO_WAIT,
-                                    StopReason.CREDENTIALS_REFUSED,
+                                    StopReason.CREDENTIALS_REJECTED,
                                     StopReason.PAUSED,
                                     StopReason.WRONG_ACCOUNT,
                                     StopReason.STALLED,
                                     StopReason.LOOK_UP_FIRST,
-                                    StopReason.NO_LOOK_UP)
+                                    StopReason.NO_LOOKUP)
                             .map(StopReason::word))
             .toList();
 
@@ -95,8 +95,8 @@ final class BatchRefunds {
         var cancellations = new Cancellations(transactions);
         int cancelled = 0;
         for (long id : candidates) {
-            CancelAnswer answer = cancellations.cancelAsRequester(id, "batch " + batchId, BATCH_CANCELLED);
-            if (answer instanceof CancelAnswer.Cancelled && ++cancelled == CANCELS_PER_STEP) {
+            CancellationResult answer = cancellations.cancelAsRequester(id, "batch " + batchId, BATCH_CANCELLED);
+            if (answer instanceof CancellationResult.Cancelled && ++cancelled == CANCELS_PER_STEP) {
                 break;
             }
         }

@@ -375,7 +375,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         RefundJobsRecord refund = latest == null
                 ? null
                 : switch (line.verdict()) {
-                    case REFUSED, ALREADY_REFUNDED, LEFT_OUT, WITHDRAWN -> null;
+                    case REJECTED, ALREADY_REFUNDED, LEFT_OUT, WITHDRAWN -> null;
                     case KNOWN, DUPLICATE -> latest.lastRefund();
                     case READY, NEEDS_CONFIRMATION ->
                         latest.usedUp().isEmpty()
@@ -447,7 +447,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     private static LineResult.Outcome outcomeOfUnpayable(LineVerdict unpayable) {
         return switch (unpayable) {
-            case REFUSED -> LineResult.Outcome.REFUSED;
+            case REJECTED -> LineResult.Outcome.REJECTED;
             case WITHDRAWN -> LineResult.Outcome.WITHDRAWN;
             default -> LineResult.Outcome.SKIPPED;
         };

@@ -50,7 +50,8 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         if (!BatchRows.maySubmit(row)) {
             return false;
         }
-        // Count only the sends that were refused for a low balance after the batch's last state change. Older refusals
+        // Count only the sends that were rejected for a low balance after the batch's last state change. Older
+        // rejections
         // would pause a resumed batch at once.
         String providerLackingBalance = findProviderLackingBalance(row.getChangedAt());
         return providerLackingBalance == null

@@ -93,7 +93,7 @@ public record BatchUploads(Transactions transactions) {
 
     /**
      * Frees the file's hash if its batch can pay nothing more and has left lines unpaid. For example, ten payments were unknown, the caller
-     * registers them, and sends the same file again. That must give a new preview, and not the old refusals.
+     * registers them, and sends the same file again. That must give a new preview, and not the old rejections.
      */
     private boolean makeWayForNewCheck(long id) {
         return transactions.write(sql -> {
@@ -101,7 +101,7 @@ public record BatchUploads(Transactions transactions) {
             Map<LineResult.Outcome, Integer> outcomes =
                     BatchReports.progress(sql, row).lines();
             boolean hasUnpaidLines = Stream.of(
-                            LineResult.Outcome.REFUSED, LineResult.Outcome.FAILED, LineResult.Outcome.CANCELLED)
+                            LineResult.Outcome.REJECTED, LineResult.Outcome.FAILED, LineResult.Outcome.CANCELLED)
                     .anyMatch(outcome -> outcomes.getOrDefault(outcome, 0) > 0);
             boolean isEmptyPreview = row.getState() == BatchState.CHECKED && BatchRows.countPayableLines(row) == 0;
             if (!hasUnpaidLines || !(isEmptyPreview || row.getEndedAt() != null)) {
@@ -159,7 +159,7 @@ public record BatchUploads(Transactions transactions) {
                 }
                 row.setOperationKey(request.key().value());
                 row.setRequest(BatchRows.toJson(request));
-                // The check refuses all lines of a key that has several fingerprints.
+                // The check rejects all lines of a key that has several fingerprints.
                 row.setFingerprint(parsed.needsOwnKey() ? "line " + position : fingerprint(request));
             }
             case BatchLine.LeftOut leftOut -> {

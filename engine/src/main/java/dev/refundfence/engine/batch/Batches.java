@@ -56,10 +56,10 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         record Done(Batch batch) implements Answer {}
 
         /** Nothing was changed. {@code message} names the fix, in English. */
-        record Refused(RefusalReason reason, String message) implements Answer {}
+        record Rejected(RejectionReason reason, String message) implements Answer {}
     }
 
-    public enum RefusalReason implements LowerCaseEnum {
+    public enum RejectionReason implements LowerCaseEnum {
         /** There is no such batch, or it is another caller's. */
         NOT_FOUND,
         /** The operator lacks the role, or only an operator may do this. */
@@ -71,7 +71,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         /** A caller wants to start a batch that needs an approver. */
         APPROVAL_REQUIRED,
         /** The digest in the command differs from {@link Batch#digest}, so the actor has seen another preview. */
-        DIGEST_DIFFERS,
+        DIGEST_MISMATCH,
         WRONG_STATE
     }
 
@@ -125,44 +125,46 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * reviewer. A caller can start only a batch that needs no approval.
      *
      * @param digest the {@link Batch#digest} of the preview that the actor has seen
-     * @param confirmed the warnings that the actor confirms. A line with any other warning is refused, and goes to the inbox
+     * @param confirmed the warnings that the actor confirms. A line with any other warning is rejected, and goes to the inbox
      */
     public Answer start(long id, Actor actor, String digest, Set<LineWarning> confirmed) {
         return runCommand(id, actor, (sql, row) -> {
             String operator = actor.operator();
             if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
-                return refuse(RefusalReason.NOT_ALLOWED, "approving a batch needs the role approver");
+                return reject(RejectionReason.NOT_ALLOWED, "approving a batch needs the role approver");
             }
             if (operator != null && operator.equalsIgnoreCase(row.getUploadedBy())) {
-                return refuse(
-                        RefusalReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
+                return reject(
+                        RejectionReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
             }
             if (row.getDigest() == null || row.getState() == BatchState.CANCELLED) {
                 return wrongState(row, "started");
             }
             if (!row.getDigest().equals(digest)) {
-                return refuse(
-                        RefusalReason.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
+                return reject(
+                        RejectionReason.DIGEST_MISMATCH,
+                        "digest: it does not match this batch; read the preview again");
             }
             if (row.getStartedAt() != null) {
                 return LineWarning.join(confirmed).equals(row.getConfirmedWarnings())
                         ? null
-                        : refuse(
-                                RefusalReason.WRONG_STATE,
+                        : reject(
+                                RejectionReason.WRONG_STATE,
                                 "confirm: the batch was already started with other confirmations");
             }
             if (operator == null && row.getNeedsApproval()) {
-                return refuse(
-                        RefusalReason.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
+                return reject(
+                        RejectionReason.APPROVAL_REQUIRED,
+                        "an operator with the role approver must approve this batch");
             }
             if (row.getUploadedBy() != null
                     && !permissions.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
-                return refuse(
-                        RefusalReason.AUTHOR_REMOVED,
+                return reject(
+                        RejectionReason.AUTHOR_REMOVED,
                         row.getUploadedBy()
                                 + " is no longer a reviewer; cancel the batch, and if it is right, have a reviewer upload it anew");
             }
-            refuseUnconfirmedLines(sql, row, confirmed);
+            rejectUnconfirmedLines(sql, row, confirmed);
             row.setNeedsCount(true);
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
@@ -173,7 +175,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         });
     }
 
-    private static void refuseUnconfirmedLines(DSLContext sql, BatchesRecord row, Set<LineWarning> confirmed) {
+    private static void rejectUnconfirmedLines(DSLContext sql, BatchesRecord row, Set<LineWarning> confirmed) {
         List<BatchReports.Total> totals = BatchRows.totals(row);
         List<String> unconfirmed = totals.stream()
                 .flatMap(total -> total.warned().stream())
@@ -181,7 +183,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 .map(lines -> LineWarning.join(lines.warnings()))
                 .toList();
         sql.update(BATCH_VERDICTS)
-                .set(BATCH_VERDICTS.VERDICT, LineVerdict.REFUSED)
+                .set(BATCH_VERDICTS.VERDICT, LineVerdict.REJECTED)
                 .set(BATCH_VERDICTS.CODE, LineResult.NOT_CONFIRMED)
                 .set(BATCH_VERDICTS.MESSAGE, NOT_CONFIRMED_MESSAGE)
                 .setNull(BATCH_VERDICTS.WAITING_AT)
@@ -220,14 +222,14 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 .forEach(row -> BatchRows.changeToPaused(sql, row, BatchPauseReason.OPERATOR, operator, note));
     }
 
-    /** Ends a pause. The batch pauses again if another send is refused for a low balance, or the daily limit is still reached. */
+    /** Ends a pause. The batch pauses again if another send is rejected for a low balance, or the daily limit is still reached. */
     public Answer resume(long id, Actor actor) {
         return runCommand(id, actor, (sql, row) -> {
             if (row.getState() != BatchState.PAUSED) {
                 return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
             }
             if (actor.operator() == null && onlyOperatorMayResume(row)) {
-                return refuse(RefusalReason.NOT_ALLOWED, "only an operator can end this pause");
+                return reject(RejectionReason.NOT_ALLOWED, "only an operator can end this pause");
             }
             BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
@@ -263,15 +265,15 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     public Answer checkAgain(long id, Actor actor) {
         String operator = actor.operator();
         if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
-            return refuse(RefusalReason.NOT_ALLOWED, "checking a batch again needs the role reviewer");
+            return reject(RejectionReason.NOT_ALLOWED, "checking a batch again needs the role reviewer");
         }
         return runCommand(id, actor, (sql, row) -> {
             if (operator == null && row.getUploadedBy() != null) {
-                return refuse(RefusalReason.NOT_ALLOWED, "only an operator can check an operator's batch again");
+                return reject(RejectionReason.NOT_ALLOWED, "only an operator can check an operator's batch again");
             }
             if (!BatchRows.mayBeCheckedAgain(row)) {
-                return refuse(
-                        RefusalReason.WRONG_STATE,
+                return reject(
+                        RejectionReason.WRONG_STATE,
                         "lines of the batch still wait for their check or their turn; check it again when none does");
             }
             BatchesRecord earlier = Rechecks.findLast(sql, row);
@@ -303,7 +305,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             if (count.lines() != seenLines) {
                 row.setUnhandledLines(count.lines());
                 row.update();
-                return refuse(RefusalReason.WRONG_STATE, "the unpaid lines have changed meanwhile; look at them first");
+                return reject(
+                        RejectionReason.WRONG_STATE, "the unpaid lines have changed meanwhile; look at them first");
             }
             row.setUnhandledLines(0);
             row.setHandledUntil(count.lastEndedAt());
@@ -314,7 +317,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private interface Command {
-        /** Changes the locked row. Returns null to answer with that batch. What it writes before a refusal is committed too. */
+        /** Changes the locked row. Returns null to answer with that batch. What it writes before a rejection is committed too. */
         @Nullable
         Answer apply(DSLContext sql, BatchesRecord row);
     }
@@ -329,14 +332,14 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
 
     private Answer runCommandInAnyMode(long id, Actor actor, Command command) {
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
-            return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
+            return reject(RejectionReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
         }
         return transactions.write(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
             if (row == null
                     || !VisibleCallers.isVisible(row.getCaller())
                     || (actor.operator() == null && !new Caller(row.getCaller()).equals(actor.caller()))) {
-                return refuse(RefusalReason.NOT_FOUND, "there is no batch " + id);
+                return reject(RejectionReason.NOT_FOUND, "there is no batch " + id);
             }
             Answer answer = command.apply(sql, row);
             return answer == null ? new Answer.Done(Batch.of(row)) : answer;
@@ -354,12 +357,12 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private static Answer wrongState(BatchesRecord row, String wanted) {
-        return refuse(
-                RefusalReason.WRONG_STATE, "the batch is " + row.getState().word() + ", so it cannot be " + wanted);
+        return reject(
+                RejectionReason.WRONG_STATE, "the batch is " + row.getState().word() + ", so it cannot be " + wanted);
     }
 
-    private static Answer refuse(RefusalReason refusalReason, String message) {
-        return new Answer.Refused(refusalReason, message);
+    private static Answer reject(RejectionReason rejectionReason, String message) {
+        return new Answer.Rejected(rejectionReason, message);
     }
 
     /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */

@@ -94,9 +94,9 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
                 .execute();
     }
 
-    void storeRefused(DSLContext sql, String code, String message) {
+    void storeRejected(DSLContext sql, String code, String message) {
         var change = new BatchVerdictsRecord();
-        markRefused(change, code, message);
+        markRejected(change, code, message);
         sql.update(BATCH_VERDICTS).set(change).where(isThisLine()).execute();
     }
 
@@ -143,14 +143,14 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
                 checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
     }
 
-    /** Marks the verdict as refused, in memory only. */
-    static void markRefused(BatchVerdictsRecord checked, String code, String message) {
-        checked.setVerdict(LineVerdict.REFUSED);
+    /** Marks the verdict as rejected, in memory only. */
+    static void markRejected(BatchVerdictsRecord checked, String code, String message) {
+        checked.setVerdict(LineVerdict.REJECTED);
         checked.setCode(code);
         checked.setMessage(BatchRows.truncate(message));
     }
 
-    /** The amount to refund. Must not be called for a line that was refused before its amount was known. */
+    /** The amount to refund. Must not be called for a line that was rejected before its amount was known. */
     Money amount() {
         return new Money(checked.getAmountMinor(), checked.getCurrency());
     }

@@ -82,7 +82,7 @@ final class CheckedPayments implements KnownPayments {
             // A file may have understated the captured amount.
             return !isUndecided
                     && !row.getAmountFromFile()
-                    && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
+                    && row.getRefundedMinor() + row.getExternalMinor() >= row.getCapturedMinor();
         }
     }
 
@@ -124,7 +124,7 @@ final class CheckedPayments implements KnownPayments {
     /** The payment's money that is external to this batch. Of an unregistered payment we know only the provider's refunded total. */
     long externalMinor(ProjectedPayment payment) {
         return payment.books == null
-                ? payment.row.getOutsideMinor()
+                ? payment.row.getExternalMinor()
                 : payment.books
                         .duplicateRule()
                         .externalTo(new Requester.Batch(batchId, null, false))

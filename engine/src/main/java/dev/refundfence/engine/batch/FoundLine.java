@@ -43,7 +43,7 @@ public record FoundLine(
         /** The batch was started without confirming a warning of the line. */
         NOT_CONFIRMED,
         /** The line has an error, which {@link LineResult#code} names. */
-        REFUSED,
+        REJECTED,
         /** The caller or an operator has cancelled the line's key. No file can pay it. */
         WITHDRAWN,
         /** The whole payment had already gone back to the customer when the line was checked. */

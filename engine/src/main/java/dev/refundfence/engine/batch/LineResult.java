@@ -7,7 +7,7 @@ import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param orderNumber the file's order number; null if it has none, or the line is erased. Untrusted text
  * @param customer likewise the customer's name or email address. Personal data, so keep it out of logs and URLs
  * @param amount the amount to refund, also for a line that asks for all that is left; null if that is unknown
- * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, or a constant of this
+ * @param code for a rejected line a {@link RejectionCode}'s word, the code of its {@link BatchLine.Invalid}, or a constant of this
  *     class; otherwise its refund's failure code or review reason; null if there is none
- * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
- * @param state the state of the refund that has the line's key; null for a refused line, and while there is no such refund
+ * @param message for a rejected line the field and the fix, in English; otherwise an explanation or null
+ * @param state the state of the refund that has the line's key; null for a rejected line, and while there is no such refund
  */
 public record LineResult(
         int line,
@@ -86,8 +86,8 @@ public record LineResult(
         CANCELLED,
         /** The caller or an operator has cancelled the line's key. Nothing was paid, and no file can pay it. */
         WITHDRAWN,
-        /** The line was refused when it was checked, or later when it was to become a refund. */
-        REFUSED,
+        /** The line was rejected when it was checked, or later when it was to become a refund. */
+        REJECTED,
         /**
          * The line is left out, repeats an existing refund or an earlier line, or was paid another way. {@link LineResult#state} says
          * whether its refund is paid.

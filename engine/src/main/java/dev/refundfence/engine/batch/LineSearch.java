@@ -343,12 +343,12 @@ public record LineSearch(Transactions transactions) {
             return switch (row.verdict()) {
                 case READY, NEEDS_CONFIRMATION, KNOWN -> {
                     if (isKeyTaken) {
-                        yield Status.REFUSED;
+                        yield Status.REJECTED;
                     }
                     yield batch.getState() == BatchState.CANCELLED ? Status.CANCELLED : Status.NOT_APPROVED;
                 }
-                case REFUSED ->
-                    LineResult.NOT_CONFIRMED.equals(row.checked().getCode()) ? Status.NOT_CONFIRMED : Status.REFUSED;
+                case REJECTED ->
+                    LineResult.NOT_CONFIRMED.equals(row.checked().getCode()) ? Status.NOT_CONFIRMED : Status.REJECTED;
                 case WITHDRAWN -> Status.WITHDRAWN;
                 case ALREADY_REFUNDED -> Status.ALREADY_REFUNDED;
                 case LEFT_OUT, DUPLICATE -> Status.LEFT_OUT;

@@ -55,7 +55,7 @@ final class ReturnedMoney {
                 .where(OUTFLOWS.CALLER.eq(batch.getCaller()), OUTFLOWS.PAYMENT_ID.in(paymentIds))
                 .and(OUTFLOWS.JOB_ID.isNull())
                 .and(OUTFLOWS.REVERSED_AT.gt(batch.getCreatedAt()))
-                .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).lt(PAYMENTS.CAPTURED_MINOR))
+                .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.EXTERNAL_MINOR).lt(PAYMENTS.CAPTURED_MINOR))
                 .groupBy(OUTFLOWS.PAYMENT_ID)
                 .fetchMap(OUTFLOWS.PAYMENT_ID, last);
     }

@@ -19,7 +19,7 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -46,13 +46,13 @@ public final class Withdrawals {
     }
 
     /** As {@link Cancellations#cancel(RefundKey)}. */
-    public CancelAnswer cancel(RefundKey key) {
+    public CancellationResult cancel(RefundKey key) {
         return withdrawLines(key, cancellations.cancel(key), cancellations::cancel);
     }
 
     /** As {@link Cancellations#cancelAsOperator}, but a key that a batch lists is known even without a refund. */
-    public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
-        CancelAnswer answer = cancellations.cancelAsOperator(key, operator);
+    public CancellationResult cancelAsOperator(RefundKey key, String operator) {
+        CancellationResult answer = cancellations.cancelAsOperator(key, operator);
         return withdrawLines(key, answer, next -> cancelAndAudit(next, operator, null, null));
     }
 
@@ -60,28 +60,28 @@ public final class Withdrawals {
     public boolean dismissRejected(RefundKey key, String operator, String reason) {
         boolean isDismissed = cancellations.dismissRejected(key, operator, reason);
         if (isDismissed) {
-            withdrawLines(key, new CancelAnswer.CancelledBeforeRequest(), cancellations::cancel);
+            withdrawLines(key, new CancellationResult.CancelledBeforeRequest(), cancellations::cancel);
         }
         return isDismissed;
     }
 
     /** As {@link Cancellations#cancelFromWorkflow}. */
-    public CancelAnswer cancelFromWorkflow(RefundKey key) {
-        CancelAnswer answer = cancellations.cancelFromWorkflow(key);
-        return answer instanceof CancelAnswer.Cancelled
+    public CancellationResult cancelFromWorkflow(RefundKey key) {
+        CancellationResult answer = cancellations.cancelFromWorkflow(key);
+        return answer instanceof CancellationResult.Cancelled
                 ? withdrawLines(key, answer, next -> cancelAndAudit(next, Cancellations.TEMPORAL_USER, null, null))
                 : answer;
     }
 
     /**
-     * Withdraws one checked line. {@link CancelAnswer.NotFound} if there is no such line, or if it has no
+     * Withdraws one checked line. {@link CancellationResult.NotFound} if there is no such line, or if it has no
      * {@linkplain LineResult#hasOwnKey key of its own}, because cancelling that key would stop somebody else's refund.
      *
      * @param line the line's {@link LineResult#line}
      * @param operator whose role is already checked
      * @param reason for the audit log; at most 1,000 characters
      */
-    public CancelAnswer withdrawLine(long batchId, int line, String operator, String reason) {
+    public CancellationResult withdrawLine(long batchId, int line, String operator, String reason) {
         String caller = transactions
                 .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(batchId)))
                 .map(BatchesRecord::getCaller)
@@ -95,15 +95,15 @@ public final class Withdrawals {
                 .orElse(null);
         String refundKey = found == null ? null : found.refundKey();
         if (caller == null || found == null || refundKey == null) {
-            return new CancelAnswer.NotFound();
+            return new CancellationResult.NotFound();
         }
         var key = new RefundKey(new Caller(caller), new OperationKey(refundKey));
-        Function<RefundKey, CancelAnswer> cancel =
+        Function<RefundKey, CancellationResult> cancel =
                 next -> cancelAndAudit(next, operator, found.checked().getPaymentId(), reason);
         return withdrawLines(key, cancel.apply(key), cancel);
     }
 
-    private CancelAnswer cancelAndAudit(
+    private CancellationResult cancelAndAudit(
             RefundKey key, String operator, @Nullable String paymentId, @Nullable String reason) {
         var target = new OperatorActions.ActionTarget(
                 key.caller().value(), key.operationKey().value(), paymentId, null);
@@ -117,22 +117,25 @@ public final class Withdrawals {
      *
      * @param first the result of cancelling {@code key} itself
      */
-    private CancelAnswer withdrawLines(RefundKey key, CancelAnswer first, Function<RefundKey, CancelAnswer> cancel) {
+    private CancellationResult withdrawLines(
+            RefundKey key, CancellationResult first, Function<RefundKey, CancellationResult> cancel) {
         if (!transactions.read(sql -> isKeyOfLine(sql, key))) {
             return first;
         }
         RefundKey current = key;
-        CancelAnswer answer = first instanceof CancelAnswer.NotFound ? cancel.apply(key) : first;
+        CancellationResult answer = first instanceof CancellationResult.NotFound ? cancel.apply(key) : first;
         while (hasSuccessor(current, answer) && cancellations.waiveIfUnpaid(current)) {
             current = successorOf(current);
             answer = cancel.apply(current);
         }
-        if (answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest) {
+        if (answer instanceof CancellationResult.Cancelled
+                || answer instanceof CancellationResult.CancelledBeforeRequest) {
             markWaitingLines(current);
             findPredecessors(key).forEach(cancellations::waiveIfUnpaid);
         }
         // A cancelled refund tells the caller more than its successor's tombstone.
-        return first instanceof CancelAnswer.Cancelled && answer instanceof CancelAnswer.CancelledBeforeRequest
+        return first instanceof CancellationResult.Cancelled
+                        && answer instanceof CancellationResult.CancelledBeforeRequest
                 ? first
                 : answer;
     }
@@ -153,8 +156,8 @@ public final class Withdrawals {
                 .toList();
     }
 
-    private boolean hasSuccessor(RefundKey key, CancelAnswer answer) {
-        if (!(answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.Closed)) {
+    private boolean hasSuccessor(RefundKey key, CancellationResult answer) {
+        if (!(answer instanceof CancellationResult.Cancelled || answer instanceof CancellationResult.Closed)) {
             return false;
         }
         return transactions.read(sql -> {
@@ -213,7 +216,7 @@ public final class Withdrawals {
                 .setNull(BATCH_VERDICTS.CODE)
                 .setNull(BATCH_VERDICTS.MESSAGE)
                 .where(BATCH_VERDICTS.BATCH_ID.eq(line.getBatchId()), BATCH_VERDICTS.LINE.eq(line.getLine()))
-                .and(BATCH_VERDICTS.WAITING_AT.isNotNull().or(BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED)))
+                .and(BATCH_VERDICTS.WAITING_AT.isNotNull().or(BATCH_VERDICTS.VERDICT.eq(LineVerdict.REJECTED)))
                 .execute();
         if (rows == 1
                 && batch.getState() == BatchState.CHECKED

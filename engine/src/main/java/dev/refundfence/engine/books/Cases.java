@@ -48,7 +48,7 @@ public final class Cases {
     }
 
     /**
-     * Starts periodic look-ups at the provider for the selected confirmed outflows (refunds and chargebacks). That changes the digests of
+     * Starts periodic lookups at the provider for the selected confirmed outflows (refunds and chargebacks). That changes the digests of
      * the cases, so the stored digests are replaced. No money has changed, so each case keeps its id, and stays accepted if it was.
      */
     public static void startPollingOutflows(LockedPayment payment, Predicate<Outflow> which) {

@@ -276,7 +276,7 @@ public final class Disputes {
             Outflows.markCallerReportedChargebacksDoubtful(payment);
         }
         // If a win or a loss has changed, ask the provider again, because the order of reports is uncertain: webhooks
-        // and our calls are dated by different clocks, and a slow reply can be older than a webhook.
+        // and our calls are dated by different clocks, and a slow response can be older than a webhook.
         boolean changesResult = (changed || outflowChanged)
                 && !earlier.isEmpty()
                 && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The row of an outflow (a refund, chargeback or transfer that took money from a payment), locked for one transaction after its
  * {@link LockedPayment}. Change it, then {@link #save} it. Not thread-safe.
  *
- * <p>A <em>proof</em> is a report that we trust, such as the reply to our own call. A <em>hint</em>, such as most webhooks or a settlement
- * file's line, must be checked by a look-up at the provider.
+ * <p>A <em>proof</em> is a report that we trust, such as the response to our own call. A <em>hint</em>, such as most webhooks or a settlement
+ * file's line, must be checked by a lookup at the provider.
  */
 public final class LockedOutflow {
 
@@ -39,14 +39,14 @@ public final class LockedOutflow {
     private final Instant now;
     private final OutflowsRecord rowAsLocked;
 
-    private boolean needsNewLookUp;
-    private Instant newLookUpAt;
+    private boolean needsNewLookup;
+    private Instant newLookupAt;
 
     private LockedOutflow(DSLContext sql, Record selected) {
         this.sql = sql;
         this.row = selected.into(OUTFLOWS);
         this.now = selected.get(DatabaseClock.NOW);
-        this.newLookUpAt = now;
+        this.newLookupAt = now;
         this.rowAsLocked = row.original();
     }
 
@@ -142,7 +142,7 @@ public final class LockedOutflow {
      * Applies a report about this outflow. A hint may only add to what is known, while a proof replaces it.
      *
      * @param job the locked refund that the report names; null if it names none
-     * @return false if the provider has proven before that this outflow pays another refund; the report then only causes a look-up
+     * @return false if the provider has proven before that this outflow pays another refund; the report then only causes a lookup
      */
     public boolean applyReport(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         OutflowStatus status = outflow().status();
@@ -166,7 +166,7 @@ public final class LockedOutflow {
                         sql, row, refutable ? report.providerPaymentIds() : List.of());
             }
             // An unchecked "succeeded" with another payment or amount than operators decided on does not back their
-            // decision. It is stored as "unknown", which causes a look-up.
+            // decision. It is stored as "unknown", which causes a lookup.
             boolean differs = !paymentKey(rowAsLocked).equals(paymentKey(row))
                     || !Objects.equals(stored, outflow().amount());
             Status hintedStatus = status.overruled() && differs && report.status() == Status.SUCCEEDED
@@ -192,21 +192,22 @@ public final class LockedOutflow {
         }
         setStatus(status.afterProof(
                 report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
-        // The reply to our call may be older than the stored status. If one says "pending" and the other "succeeded",
-        // only a new look-up tells which is current.
+        // The response to our call may be older than the stored status. If one says "pending" and the other
+        // "succeeded",
+        // only a new lookup tells which is current.
         boolean mayBeOutdated = origin.source() == ReportSource.SEND
                 || (origin.source() == ReportSource.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
         boolean disagree = report.status() == Status.SUCCEEDED
                 ? status.proven() == Status.PENDING
                 : report.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.openHint() == null;
         if (mayBeOutdated && disagree) {
-            requestLookUp(origin);
+            requestLookup(origin);
         }
         return true;
     }
 
-    /** Requests another look-up of the outflow at the provider, because the provider's last answer may be out of date. */
-    public void requestLookUp(Origin origin) {
+    /** Requests another lookup of the outflow at the provider, because the provider's last answer may be out of date. */
+    public void requestLookup(Origin origin) {
         setStatusAfterHint(outflow().status().afterHint(Status.PENDING, false, origin.failureIsFinal(), now));
     }
 
@@ -311,7 +312,7 @@ public final class LockedOutflow {
     }
 
     /**
-     * Whether these may be the provider's ids of the refund's payment. For example, Adyen refuses 30.00, the caller corrects the payment's
+     * Whether these may be the provider's ids of the refund's payment. For example, Adyen rejects 30.00, the caller corrects the payment's
      * id, and Adyen then pays the 30.00 under the old id. They stay with their refund, where they open a case and stop its replacement.
      */
     private boolean mayNamePaymentOf(RefundJobsRecord job, List<String> paymentIds) {
@@ -382,9 +383,9 @@ public final class LockedOutflow {
 
     /** Records this outflow as the money by which the locked refund succeeded, in place of any outflow that was recorded so before. */
     public void recordAsPayoutOf(RefundJobsRecord job, Instant at) {
-        boolean madeOutside = row.getJobId() == null && outflow().lowersBalance();
+        boolean madeExternal = row.getJobId() == null && outflow().lowersBalance();
         linkToRefund(job);
-        row.setAssigned(row.getAssigned() || madeOutside);
+        row.setAssigned(row.getAssigned() || madeExternal);
         Outflows.clearPayoutMarkOfRefund(sql, job);
         row.setBookedAt(at);
     }
@@ -394,16 +395,16 @@ public final class LockedOutflow {
         row.setCurrency(amount == null ? null : amount.currency());
     }
 
-    /** Sets the status after an unchecked report. If that report contradicts our records, {@link #save} makes a look-up due. */
+    /** Sets the status after an unchecked report. If that report contradicts our records, {@link #save} makes a lookup due. */
     public void setStatusAfterHint(OutflowStatus status) {
-        needsNewLookUp |= status.hasContradictingHint();
+        needsNewLookup |= status.hasContradictingHint();
         setStatus(status);
     }
 
     /** From now on the outflow is looked up periodically, even after the provider has confirmed it. */
     public void startPolling() {
         row.setWatched(true);
-        needsNewLookUp |= row.getNextLookUpAt() == null;
+        needsNewLookup |= row.getNextLookupAt() == null;
     }
 
     public void setStatus(OutflowStatus status) {
@@ -412,23 +413,23 @@ public final class LockedOutflow {
 
     /** If {@link #save} makes a lookup due, it is due at this time instead of now. */
     public void lookUpNoEarlierThan(Instant time) {
-        newLookUpAt = time;
+        newLookupAt = time;
     }
 
-    /** Ends the current look-up, and schedules the next after {@code wait}. If {@code wait} is null, it schedules none. */
+    /** Ends the current lookup, and schedules the next after {@code wait}. If {@code wait} is null, it schedules none. */
     public void lookUpAgainAfter(@Nullable Duration wait) {
-        needsNewLookUp = false;
+        needsNewLookup = false;
 
-        row.setNextLookUpAt(wait == null ? null : now.plus(wait));
+        row.setNextLookupAt(wait == null ? null : now.plus(wait));
     }
 
-    /** Claims a look-up: raises {@code attempt}, which invalidates earlier claims, and postpones the next look-up by {@code lease}. */
-    public void claimLookUp(Duration lease) {
+    /** Claims a lookup: raises {@code attempt}, which invalidates earlier claims, and postpones the next lookup by {@code lease}. */
+    public void claimLookup(Duration lease) {
         row.setAttempt(row.getAttempt() + 1);
-        row.setNextLookUpAt(now.plus(lease));
+        row.setNextLookupAt(now.plus(lease));
     }
 
-    /** Whether the outflow's payment is registered, or a look-up may still show that it is. */
+    /** Whether the outflow's payment is registered, or a lookup may still show that it is. */
     public boolean mayBelongToRegisteredPayment() {
         List<String> ids = Outflows.paymentIds(row);
         return row.getCaller() != null
@@ -474,22 +475,22 @@ public final class LockedOutflow {
         if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
             row.setSource(ReportSource.CALLER);
         }
-        boolean hadNoLookUpScheduled =
-                rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();
-        if (!is.needsLookUp() || !mayBelongToRegisteredPayment()) {
-            row.setNextLookUpAt(null);
-        } else if (needsNewLookUp || moved || (hadNoLookUpScheduled && (changed || !was.needsLookUp()))) {
-            row.setNextLookUpAt(newLookUpAt);
+        boolean hadNoLookupScheduled =
+                rowAsLocked.getNextLookupAt() == null && !was.status().isOverdue();
+        if (!is.needsLookup() || !mayBelongToRegisteredPayment()) {
+            row.setNextLookupAt(null);
+        } else if (needsNewLookup || moved || (hadNoLookupScheduled && (changed || !was.needsLookup()))) {
+            row.setNextLookupAt(newLookupAt);
         }
-        // Raising attempt discards the result of a look-up that is under way, which may be older than this change.
-        if (changed || needsNewLookUp) {
+        // Raising attempt discards the result of a lookup that is under way, which may be older than this change.
+        if (changed || needsNewLookup) {
             row.setAttempt(row.getAttempt() + 1);
         }
         if (!row.equals(rowAsLocked)) {
             updatePaymentBalances(changed, moved);
             row.update();
         }
-        OutsideMoneyEvents.publish(sql, rowAsLocked, row, moved, now);
+        ExternalMoneyEvents.publish(sql, rowAsLocked, row, moved, now);
         return changed;
     }
 

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockedPayment {
 
-    // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait time-out in MariaDB.
+    // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait timeout in MariaDB.
     private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
     public final DSLContext sql;
@@ -394,7 +394,8 @@ public final class LockedPayment {
             }
             needsRecount = false;
             note(PaymentChange.RECORDS);
-            if (row.getRefundedMinor() + row.getOutsideMinor() != asLocked.refundedMinor() + asLocked.outsideMinor()) {
+            if (row.getRefundedMinor() + row.getExternalMinor()
+                    != asLocked.refundedMinor() + asLocked.externalMinor()) {
                 note(PaymentChange.PAID_OUT);
             }
         }
@@ -409,7 +410,7 @@ public final class LockedPayment {
     }
 
     private long takenMinor() {
-        return row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
+        return row.getReservedMinor() + row.getRefundedMinor() + row.getExternalMinor();
     }
 
     /**

@@ -29,7 +29,7 @@ public record Origin(String provider, String account, ReportSource source, Grade
     }
 
     /** The origin of the provider's answer to our query about a refund or a payment. */
-    public static Origin ofLookUp(String provider, String account, ProviderContract contract, Grade grade) {
+    public static Origin ofLookup(String provider, String account, ProviderContract contract, Grade grade) {
         return new Origin(provider, account, ReportSource.LOOKUP, grade, contract.isFailureFinal());
     }
 

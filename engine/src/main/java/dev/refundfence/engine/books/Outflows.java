@@ -183,7 +183,7 @@ public final class Outflows {
 
     /**
      * Reverses the unexplained outflow of a dispute that its provider did not name, because a webhook has proven a dispute that is open or
-     * newly lost. For example, Adyen refuses 30.00 as "disputed", and the chargeback's webhook comes an hour later. That dispute now holds
+     * newly lost. For example, Adyen rejects 30.00 as "disputed", and the chargeback's webhook comes an hour later. That dispute now holds
      * the refund, and its result says what has left. Where a provider can be asked, a read of the payment does this instead.
      */
     static void explainUnnamedDispute(LockedPayment payment) {
@@ -222,7 +222,7 @@ public final class Outflows {
     }
 
     /**
-     * Checks the payment's refunded total in the provider's reply to our send. For example, we refunded 10.00 earlier and have just sent
+     * Checks the payment's refunded total in the provider's response to our send. For example, we refunded 10.00 earlier and have just sent
      * 30.00, but the provider's total is 70.00. Somebody else has refunded 30.00, which our checks before the send did not see. The
      * customer may have been paid twice for the same thing, so operators are asked at once.
      */

@@ -23,7 +23,7 @@ public record Payment(
         Money captured,
         @Nullable String seller) {
 
-    /** Why a refund of a payment that {@link #isMovedAway} is refused. */
+    /** Why a refund of a payment that {@link #isMovedAway} is rejected. */
     public static final String MOVED_AWAY_MESSAGE =
             "payment_id: operators have moved this payment to another caller; only its owner can refund a payment";
 

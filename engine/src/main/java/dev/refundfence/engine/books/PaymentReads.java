@@ -98,7 +98,7 @@ public final class PaymentReads {
             return;
         }
         payment.flush();
-        if (hasSucceeded && payment.row.getReservedMinor() == 0 && payment.row.getOutsideMinor() == 0) {
+        if (hasSucceeded && payment.row.getReservedMinor() == 0 && payment.row.getExternalMinor() == 0) {
             payment.row.setReadDueAt(null);
         } else {
             requestAndStopSends(payment);
@@ -285,7 +285,7 @@ public final class PaymentReads {
         Duration waited = requestedAt == null ? longest : Duration.between(requestedAt, now);
         return Backoff.atLeastRetryAfter(
                 Collections.max(List.of(limits.polling().getFirst(), Collections.min(List.of(waited, longest)))),
-                read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
+                read instanceof PaymentRead.NoResponse missing ? missing.notSent() : null);
     }
 
     private static void markRequestOverdue(LockedPayment payment) {

@@ -66,7 +66,7 @@ public final class PaymentTables {
             REFUND_JOBS.REQUESTED_BY,
             REFUND_JOBS.STATE,
             REFUND_JOBS.FIRST_SENT_AT,
-            REFUND_JOBS.REFUSED,
+            REFUND_JOBS.REJECTED,
             REFUND_JOBS.ENDED_UNPAID,
             REFUND_JOBS.PROVIDER_REFUND_ID,
             REFUND_JOBS.MOVED_MINOR,
@@ -100,7 +100,7 @@ public final class PaymentTables {
         LockedPayment.copyRegistrationToRow(row, payment);
         row.setReservedMinor(0L);
         row.setRefundedMinor(0L);
-        row.setOutsideMinor(0L);
+        row.setExternalMinor(0L);
         row.setExcessMinor(0L);
         row.setUnrefundableMinor(0L);
         row.setMarkedDisputed(false);
@@ -209,7 +209,7 @@ public final class PaymentTables {
         PaymentBooks.BalanceBreakdown sums = books.balance();
         payment.setReservedMinor(sums.reserved());
         payment.setRefundedMinor(sums.refunded());
-        payment.setOutsideMinor(sums.outside());
+        payment.setExternalMinor(sums.outside());
         payment.setExcessMinor(sums.excess());
         payment.setUnrefundableMinor(books.unrefundableMinor());
         payment.setPlain(books.isPlain());
@@ -239,7 +239,7 @@ public final class PaymentTables {
                 : booksOf(sql, payment, List.of(loaded));
     }
 
-    /** Whether another refund of the payment is open and was sent, or has ever been refused or ended unpaid. */
+    /** Whether another refund of the payment is open and was sent, or has ever been rejected or ended unpaid. */
     private static boolean hasOtherUnsummedRefund(DSLContext sql, PaymentsRecord payment, long refundId) {
         return sql.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
@@ -341,7 +341,7 @@ public final class PaymentTables {
                 row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
                 noSendExecuted,
                 lastUnansweredAt,
-                row.get(REFUND_JOBS.REFUSED),
+                row.get(REFUND_JOBS.REJECTED),
                 row.get(REFUND_JOBS.ENDED_UNPAID),
                 state == RefundState.SUCCEEDED
                         ? new PaymentBooks.Booking(

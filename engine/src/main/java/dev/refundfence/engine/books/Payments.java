@@ -36,7 +36,7 @@ public final class Payments implements KnownPayments {
      * @param payment what was captured
      * @param reservedMinor reserved for open refunds
      * @param refundedMinor refunded and not returned
-     * @param outsideMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
+     * @param externalMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
      * @param excessMinor by how much the sum of these three exceeds the captured amount
      * @param providerLimitMinor the most that the provider refunds in total; null unless it has shown less than it captured
      * @param unrefundableMinor see {@link PaymentBooks#unrefundableMinor}
@@ -47,7 +47,7 @@ public final class Payments implements KnownPayments {
             Payment payment,
             long reservedMinor,
             long refundedMinor,
-            long outsideMinor,
+            long externalMinor,
             long excessMinor,
             @Nullable Long providerLimitMinor,
             long unrefundableMinor,
@@ -75,7 +75,7 @@ public final class Payments implements KnownPayments {
                                     + excessMinor
                                     - reservedMinor
                                     - refundedMinor
-                                    - outsideMinor
+                                    - externalMinor
                                     - unrefundableMinor);
         }
 
@@ -84,7 +84,7 @@ public final class Payments implements KnownPayments {
                     PaymentTables.toPayment(row),
                     row.getReservedMinor(),
                     row.getRefundedMinor(),
-                    row.getOutsideMinor(),
+                    row.getExternalMinor(),
                     row.getExcessMinor(),
                     row.getProviderLimitMinor(),
                     row.getUnrefundableMinor(),
@@ -158,7 +158,7 @@ public final class Payments implements KnownPayments {
     }
 
     /** Chargebacks and other money that left other than by the caller's refunds, the newest first. Empty for an unknown payment. */
-    public List<PaymentBooks.OutflowEntry> outsideMoney(Caller caller, String paymentId, int limit) {
+    public List<PaymentBooks.OutflowEntry> externalMoney(Caller caller, String paymentId, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
             if (payment == null) {

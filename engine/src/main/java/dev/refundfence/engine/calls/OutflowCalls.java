@@ -8,8 +8,8 @@ import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookUps;
-import dev.refundfence.engine.inbox.OutflowLookUps.Claim;
+import dev.refundfence.engine.inbox.OutflowLookups;
+import dev.refundfence.engine.inbox.OutflowLookups.Claim;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -28,49 +28,49 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the provider calls that belong to no refund's workflow: scheduled fetches of payments, and look-ups of outflows. An outflow is
+ * Makes the provider calls that belong to no refund's workflow: scheduled fetches of payments, and lookups of outflows. An outflow is
  * money that went from a payment back to its customer, such as a dashboard refund that a webhook has reported. No lock or database
  * connection is held during a call. Thread-safe.
  */
 public final class OutflowCalls {
 
-    /** The shortest pause of all outflow look-ups at a provider after it has refused our credentials or asked us to wait. */
-    public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
+    /** The shortest pause of all outflow lookups at a provider after it has rejected our credentials or asked us to wait. */
+    public static final Duration PAUSE_AFTER_REJECTION = Duration.ofSeconds(5);
 
-    private final OutflowLookUps lookUps;
+    private final OutflowLookups lookups;
     private final EvidenceInbox inbox;
     private final Providers providers;
     private final PaymentReader reader;
 
-    public OutflowCalls(OutflowLookUps lookUps, EvidenceInbox inbox, Providers providers) {
-        this.lookUps = lookUps;
+    public OutflowCalls(OutflowLookups lookups, EvidenceInbox inbox, Providers providers) {
+        this.lookups = lookups;
         this.inbox = inbox;
         this.providers = providers;
         this.reader = new PaymentReader(providers, inbox);
     }
 
-    /** Fetches the payment from its provider, if that is still due. Returns how long the provider's other look-ups should pause. */
+    /** Fetches the payment from its provider, if that is still due. Returns how long the provider's other lookups should pause. */
     public Duration readPaymentIfDueAndGetPause(String provider, String caller, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
-        PaymentReads reads = lookUps.paymentReads();
+        PaymentReads reads = lookups.paymentReads();
         PaymentReads.Claim claim = reads.claim(caller, paymentId, contract).orElse(null);
         if (claim == null) {
             return Duration.ZERO;
         }
         PaymentRead read = fetchAndStorePayment(claim.payment()).read();
-        boolean mayAnswerLater = read instanceof PaymentRead.NoAnswer none
+        boolean mayAnswerLater = read instanceof PaymentRead.NoResponse none
                 && SendRules.consequence(none.notSent().reason()).effect().isTemporary();
         reads.finish(claim, read, mayAnswerLater, contract);
-        return read instanceof PaymentRead.NoAnswer missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
+        return read instanceof PaymentRead.NoResponse missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
     }
 
     /**
-     * Looks the outflow up, unless that is no longer due. Returns how long the provider's other look-ups should pause:
-     * zero unless it has refused our credentials or asked us to wait. Throws only if the database fails.
+     * Looks the outflow up, unless that is no longer due. Returns how long the provider's other lookups should pause:
+     * zero unless it has rejected our credentials or asked us to wait. Throws only if the database fails.
      */
     public Duration lookUp(String provider, long outflowId) {
         ProviderGateway gateway = providers.get(provider);
-        return lookUps.claim(outflowId, gateway.contract())
+        return lookups.claim(outflowId, gateway.contract())
                 .map(claim -> lookUp(gateway, claim))
                 .orElse(Duration.ZERO);
     }
@@ -104,13 +104,13 @@ public final class OutflowCalls {
             boolean isOfAnotherPayment = payment != null
                     && !namedPayments.isEmpty()
                     && !namedPayments.contains(payment.providerRef().providerPaymentId());
-            lookUps.storeNotARefund(claim, isOfAnotherPayment);
+            lookups.storeNotARefund(claim, isOfAnotherPayment);
             return Duration.ZERO;
         }
         if (shown.isEmpty()) {
             return storeUnsuccessfulAndGetPause(claim, result.outcome());
         }
-        lookUps.storeFoundRefund(claim, shown.get());
+        lookups.storeFoundRefund(claim, shown.get());
         return Duration.ZERO;
     }
 
@@ -126,10 +126,10 @@ public final class OutflowCalls {
 
     private Duration lookUpByReadingPayment(Claim claim, Payment payment) {
         PaymentResult result = fetchAndStorePayment(payment);
-        if (result.read() instanceof PaymentRead.NoAnswer missing) {
+        if (result.read() instanceof PaymentRead.NoResponse missing) {
             return storeUnsuccessfulAndGetPause(claim, missing.notSent());
         }
-        lookUps.endWithPaymentRead(claim, (PaymentRead.Described) result.read(), result.refunds(), result.disputes());
+        lookups.endWithPaymentRead(claim, (PaymentRead.Described) result.read(), result.refunds(), result.disputes());
         return Duration.ZERO;
     }
 
@@ -138,16 +138,16 @@ public final class OutflowCalls {
     }
 
     private Duration storeUnsuccessfulAndGetPause(Claim claim, ProviderOutcome outcome) {
-        lookUps.storeUnsuccessfulLookUp(claim, outcome);
+        lookups.storeUnsuccessfulLookup(claim, outcome);
         return pauseAfter(outcome);
     }
 
     private static Duration pauseAfter(ProviderOutcome outcome) {
         if (!(outcome instanceof ProviderOutcome.NotSent notSent)
-                || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
+                || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REJECTED)) {
             return Duration.ZERO;
         }
-        return Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
+        return Backoff.atLeastRetryAfter(PAUSE_AFTER_REJECTION, notSent);
     }
 
     private static ProviderResult findRefundAtProvider(ProviderGateway gateway, Claim claim) {
@@ -166,15 +166,15 @@ public final class OutflowCalls {
         }
         ProviderResult lookedUp = gateway.lookUp(send, LookupWay.MERCHANT_REFERENCE);
         ReportedRefund reported = ReportedRefund.of(lookedUp.outcome(), send.amount());
-        if (reported == null || lookedUp.reply() == null) {
+        if (reported == null || lookedUp.response() == null) {
             return lookedUp;
         }
         var about = new ProviderEvent.RefundRef(send.providerKey().value(), reported.providerRefundId());
         return new ProviderResult(
                 lookedUp.outcome(),
-                lookedUp.reply(),
+                lookedUp.response(),
                 List.of(new ProviderEvent(
-                        reported.providerRefundId(), about, any -> lookedUp.outcome(), lookedUp.reply(), reported)));
+                        reported.providerRefundId(), about, any -> lookedUp.outcome(), lookedUp.response(), reported)));
     }
 
     private static boolean isAbout(ProviderEvent event, Outflow outflow) {

@@ -40,7 +40,7 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
                 query.provider(),
                 query.account(),
                 providers.get(query.provider()).contract());
-        if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
+        if (read instanceof PaymentRead.NoResponse missing && missing.hint() != null) {
             inbox.store(origin, missing.hint());
         } else if (read instanceof PaymentRead.Described shown
                 && shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED) {
@@ -116,6 +116,6 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
     }
 
     private static PaymentResult noAnswer(StopReason reason) {
-        return new PaymentResult(new PaymentRead.NoAnswer(new NotSent(reason)));
+        return new PaymentResult(new PaymentRead.NoResponse(new NotSent(reason)));
     }
 }

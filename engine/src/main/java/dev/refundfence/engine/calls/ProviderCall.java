@@ -7,9 +7,9 @@ import dev.refundfence.engine.dispatch.UnansweredSends;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.engine.types.BeginAnswer.Begun;
-import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.types.BeginCallResult.Begun;
+import dev.refundfence.engine.types.BeginCallResult.Rejected;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -86,12 +86,12 @@ public final class ProviderCall {
         long readVersion = prepared == null ? 0 : prepared.readVersion();
 
         long started = nanoClock.getAsLong();
-        BeginAnswer answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
+        BeginCallResult answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
         return switch (answer) {
-            case BeginAnswer.Superseded superseded -> null;
-            case BeginAnswer.AlreadyBegun begun -> new Unknown("already_begun");
+            case BeginCallResult.Superseded superseded -> null;
+            case BeginCallResult.AlreadySent begun -> new Unknown("already_sent");
 
-            case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
+            case Rejected rejected -> new NotSent(rejected.reason(), rejected.note(), null);
             case Begun(SendRequest send) -> {
                 long number = unansweredSends.begin();
                 ProviderResult result = callProvider(send, kind, started);
@@ -124,8 +124,8 @@ public final class ProviderCall {
 
     private PaymentRead readPaymentPausingOnBadCredentials(PaymentQuery query) {
         PaymentRead read = new PaymentReader(providers, inbox).readBeforePaying(query);
-        if (read instanceof PaymentRead.NoAnswer missing) {
-            pauseIfCredentialsRefused(query.provider(), missing.notSent());
+        if (read instanceof PaymentRead.NoResponse missing) {
+            pauseIfCredentialsRejected(query.provider(), missing.notSent());
         }
         return read;
     }
@@ -155,12 +155,12 @@ public final class ProviderCall {
         }
         PausePoint.BEFORE_REQUEST.reach();
         ProviderResult result = kind == NextAction.SEND ? gateway.send(send) : lookUp(gateway, send);
-        PausePoint.REPLY_RECEIVED.reach();
+        PausePoint.RESPONSE_RECEIVED.reach();
         return result;
     }
 
-    // Uses the provider's most reliable kind of look-up. If it offers none for this refund, the outcome is unknown, and
-    // the workflow's next step decides from the replies and webhooks that are already stored.
+    // Uses the provider's most reliable kind of lookup. If it offers none for this refund, the outcome is unknown, and
+    // the workflow's next step decides from the responses and webhooks that are already stored.
     private static ProviderResult lookUp(ProviderGateway gateway, SendRequest send) {
         return gateway.contract()
                 .lookup()
@@ -171,9 +171,9 @@ public final class ProviderCall {
 
     private void storeResultAndApplyPauses(
             SendRequest send, Fence fence, NextAction kind, ProviderResult received, boolean opensBreaker) {
-        var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
+        var result = new CallResult(send.key(), fence, kind, received.outcome(), received.response());
         String provider = send.provider();
-        // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored,
+        // First store any other refunds of the payment that the response lists. Once the outcome "not found" is stored,
         // our refund may be sent again, and that decision must know whether one of them has paid the customer.
         inbox.storeListedRefunds(
                 provider,
@@ -181,22 +181,22 @@ public final class ProviderCall {
                 providers.get(provider).contract(),
                 received.reports());
         if (calls.store(result) == FencedCalls.StoreOutcome.REFUND_LOST) {
-            calls.storeReplyOfLostRefund(send, result);
+            calls.storeResponseOfLostRefund(send, result);
         }
-        pauseIfCredentialsRefused(provider, result.outcome());
+        pauseIfCredentialsRejected(provider, result.outcome());
         if (opensBreaker) {
             controls.openBreaker(provider, providers.get(provider).contract());
         }
     }
 
-    // Pauses the provider if it refuses our credentials. Otherwise every waiting refund would be retried until its time
+    // Pauses the provider if it rejects our credentials. Otherwise every waiting refund would be retried until its time
     // limit, and end in manual review.
-    private void pauseIfCredentialsRefused(String provider, ProviderOutcome outcome) {
+    private void pauseIfCredentialsRejected(String provider, ProviderOutcome outcome) {
         if (outcome instanceof NotSent notSent
-                && notSent.reason() == StopReason.CREDENTIALS_REFUSED
+                && notSent.reason() == StopReason.CREDENTIALS_REJECTED
                 && controls.pauseAutomatically(notSent.why(), provider)) {
             LOG.error(
-                    "credentials_refused: {} refuses our credentials ({}), so sends to it are paused; fix them, then"
+                    "credentials_rejected: {} rejects our credentials ({}), so sends to it are paused; fix them, then"
                             + " run the command 'resume {}'",
                     provider,
                     notSent.why(),

@@ -7,7 +7,7 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.OperatorText;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import org.slf4j.MDC;
 
 /** What a worker does with its claim: one provider call, and then the write that ends the claim. Thread-safe. */
@@ -29,9 +29,9 @@ public record WorkerSteps(ProviderCall call, FencedWrites writes) {
     }
 
     /** As {@link FencedWrites#write(Fence, Verdict)}. Idempotent. */
-    public WriteAnswer write(Fence fence, Verdict expected) {
-        // Store the provider's reply first, in a transaction of its own. The change of the refund's state is rolled
-        // back if another worker has taken the refund over, and the reply must be kept even then.
+    public WriteResult write(Fence fence, Verdict expected) {
+        // Store the provider's response first, in a transaction of its own. The change of the refund's state is rolled
+        // back if another worker has taken the refund over, and the response must be kept even then.
         call.storeResult(fence);
         return writes.write(fence, expected);
     }

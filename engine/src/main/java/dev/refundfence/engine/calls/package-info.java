@@ -1,4 +1,4 @@
-/** Calls providers, outside any transaction, and hands their replies to the fence and the inbox. */
+/** Calls providers, outside any transaction, and hands their responses to the fence and the inbox. */
 @NullMarked
 package dev.refundfence.engine.calls;
 

@@ -16,7 +16,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks at start-up, through the application's own pool, the database settings which ensure that only the worker that holds a refund can
+ * Checks at startup, through the application's own pool, the database settings which ensure that only the worker that holds a refund can
  * send it or store its outcome. A proxy or a server default can break each of them silently (docs/reference/sql.md, MySQL rules).
  */
 public final class DatabaseChecks {
@@ -69,9 +69,9 @@ public final class DatabaseChecks {
     }
 
     /**
-     * Whether the database user may not delete providers' stored replies. A user that may is taken to own the schema, and can migrate it.
+     * Whether the database user may not delete providers' stored responses. A user that may is taken to own the schema, and can migrate it.
      */
-    public boolean isUserDeniedDeletingReplies() {
+    public boolean isUserDeniedDeletingResponses() {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
 

@@ -20,7 +20,7 @@ public final class Databases {
 
     public static final int WRITE_CONNECTIONS = 15;
 
-    /** Seconds that a statement waits for a lock; {@link DatabaseChecks} refuses a session outside 1 to 3. */
+    /** Seconds that a statement waits for a lock; {@link DatabaseChecks} rejects a session outside 1 to 3. */
     static final int LOCK_WAIT_SECONDS = 2;
 
     /**
@@ -52,7 +52,7 @@ public final class Databases {
 
     /** Defaults that the JDBC URL may override. */
     private static final Map<String, String> DEFAULT_SETTINGS = Map.ofEntries(
-            // Milliseconds; infinite by default. The socket time-out must exceed the lock-wait time-out.
+            // Milliseconds; infinite by default. The socket timeout must exceed the lock-wait timeout.
             entry("connectTimeout", "3000"),
             entry("socketTimeout", "15000"),
             // Parsing each statement only once per connection saves a third of the store's processor time.
@@ -68,7 +68,7 @@ public final class Databases {
     /** Evicts connections to a read-only server. After a switchover, only a new connection reaches the new primary. */
     private static final class ReadOnlyConnectionEvictor implements SQLExceptionOverride {
 
-        // MySQL's error codes for a write that is refused by --read-only, in a read-only transaction, and in read-only
+        // MySQL's error codes for a write that is rejected by --read-only, in a read-only transaction, and in read-only
         // mode; and those of --innodb-read-only.
         private static final Set<Integer> READ_ONLY_ERRORS = Set.of(1290, 1792, 1836, 1015, 1036, 1874);
 
@@ -110,7 +110,7 @@ public final class Databases {
         return open(config);
     }
 
-    /** A pool for HTTP requests that write. {@code timeout} also covers a stalled reply, as when a COMMIT waits for a replica. */
+    /** A pool for HTTP requests that write. {@code timeout} also covers a stalled response, as when a COMMIT waits for a replica. */
     public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
         HikariConfig config = withRequestTimeouts(config(login, "write-requests", WRITE_CONNECTIONS), timeout);
         config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
@@ -124,7 +124,7 @@ public final class Databases {
         return open(config);
     }
 
-    // Half of the time-out is for waiting for a lock, three eighths for getting a connection, and the rest for the
+    // Half of the timeout is for waiting for a lock, three eighths for getting a connection, and the rest for the
     // work.
     private static HikariConfig withRequestTimeouts(HikariConfig config, Duration timeout) {
         long lockWait = timeout.toSeconds() / 2;

@@ -29,7 +29,7 @@ public final class Inserts {
 
     /**
      * Inserts a row or, if its key is taken, sets one column of the stored row. jOOQ's own {@code onDuplicateKeyUpdate} adds a row alias,
-     * which MariaDB refuses.
+     * which MariaDB rejects.
      *
      * @return 2 if a stored row has changed, and otherwise 1
      */

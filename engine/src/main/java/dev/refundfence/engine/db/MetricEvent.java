@@ -1,10 +1,10 @@
 package dev.refundfence.engine.db;
 
-import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MetricEvent {
 
     /** A caller requested a refund, over HTTP or through Temporal. */
-    record RefundRequested(AcceptAnswer answer) implements MetricEvent {}
+    record RefundRequested(IntakeResult answer) implements MetricEvent {}
 
     /** A worker tried to claim a refund. */
-    record ClaimRequested(ClaimAnswer answer) implements MetricEvent {}
+    record ClaimRequested(ClaimResult answer) implements MetricEvent {}
 
     /** A worker that has claimed a refund asked the database whether it may call the provider now. */
-    record ProviderCallRequested(BeginAnswer answer) implements MetricEvent {}
+    record ProviderCallRequested(BeginCallResult answer) implements MetricEvent {}
 
     /** A worker tried to write the result of its claim. */
-    record ResultWriteRequested(WriteAnswer answer) implements MetricEvent {}
+    record ResultWriteRequested(WriteResult answer) implements MetricEvent {}
 
-    /** A provider's reply was stored after the claim that made the call had ended. */
-    record LateReply() implements MetricEvent {}
+    /** A provider's response was stored after the claim that made the call had ended. */
+    record LateResponse() implements MetricEvent {}
 
     /** A worker claimed a refund whose previous claim's lease had expired. */
     record ClaimTakenOver() implements MetricEvent {}
 
     /**
-     * A provider's reply or webhook was stored.
+     * A provider's response or webhook was stored.
      *
      * @param kind the value of {@code provider_observations.kind}
      * @param matched whether it belongs to a known refund
@@ -42,7 +42,7 @@ public sealed interface MetricEvent {
     record EvidenceStored(String kind, boolean matched) implements MetricEvent {}
 
     /**
-     * A refund changed its state in a way that its caller is notified of. Not reported for new refunds, accepted or refused.
+     * A refund changed its state in a way that its caller is notified of. Not reported for new refunds, accepted or rejected.
      *
      * @param reviewReason why it is in review; null unless it is
      * @param sinceAccepted how long after its acceptance, by the database's clock

@@ -19,8 +19,8 @@ public enum PausePoint {
     CALL_BEGUN,
     /** All checks have passed; the request to the provider is sent next. */
     BEFORE_REQUEST,
-    /** The provider's reply is read and not yet stored. */
-    REPLY_RECEIVED;
+    /** The provider's response is read and not yet stored. */
+    RESPONSE_RECEIVED;
 
     private static volatile Consumer<PausePoint> hookOfTest = point -> {};
 

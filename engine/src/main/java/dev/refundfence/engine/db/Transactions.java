@@ -78,7 +78,7 @@ public final class Transactions extends TransactionRunner {
         this(dataSource, event -> {});
     }
 
-    /** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock time-out. */
+    /** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock timeout. */
     public void beginRequest(DataSource pool) {
         requestPool.set(pool);
     }

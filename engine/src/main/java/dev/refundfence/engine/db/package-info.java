@@ -1,4 +1,4 @@
-/** Connection pools, transactions, the database clock, migrations and start-up checks. */
+/** Connection pools, transactions, the database clock, migrations and startup checks. */
 @NullMarked
 package dev.refundfence.engine.db;
 

@@ -53,7 +53,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which due refunds and look-ups (status queries) may call their provider now (docs/explanation/dispatcher.md). Such an
+ * Decides which due refunds and lookups (status queries) may call their provider now (docs/explanation/dispatcher.md). Such an
  * <em>admission</em> reserves permits, one for each HTTP request, from the provider's rate limit, and expires unless a worker claims the
  * refund in time. The worker still checks whether the refund may be sent, so a bug here can delay a refund, but cannot pay it wrongly.
  *
@@ -73,7 +73,7 @@ public final class Admissions implements Claims.RateLimiter {
     private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
     private static final int MAX_UNCLAIMED = 64;
     private static final int ROWS_SEARCHED_BEHIND_BLOCKED_PAYMENT = 100;
-    private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
+    private static final int MAX_LOOKUPS_IN_FLIGHT = 16;
 
     // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that
     // skipping the queue needs no SQL.
@@ -82,7 +82,7 @@ public final class Admissions implements Claims.RateLimiter {
     private static final Field<Boolean> PAYMENT_HAS_REFUNDED_MONEY = DSL.field(DSL.exists(DSL.selectOne()
             .from(PAYMENTS)
             .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
-            .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).gt(0L))));
+            .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.EXTERNAL_MINOR).gt(0L))));
 
     private static final Condition IS_SINGLE_SEND =
             REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND).and(REFUND_JOBS.BULK.isFalse());
@@ -114,18 +114,18 @@ public final class Admissions implements Claims.RateLimiter {
             implements Work {}
 
     /**
-     * A query to the provider about one outflow (a refund or dispute) or about a whole payment. Call {@link #lookUpFinished} when it ends.
+     * A query to the provider about one outflow (a refund or dispute) or about a whole payment. Call {@link #lookupFinished} when it ends.
      *
      * @param outflowId null if the query is about the whole payment
      * @param caller null, like {@code paymentId}, for an outflow whose payment is not known
      */
-    public record LookUp(
+    public record Lookup(
             @Nullable Long outflowId,
             @Nullable String caller,
             @Nullable String paymentId,
             Permits permits) implements Work {
         /**
-         * The id of the payment, or of the outflow if its payment is unknown. An instance runs look-ups with the same subject one at a
+         * The id of the payment, or of the outflow if its payment is unknown. An instance runs lookups with the same subject one at a
          * time, so a payment with 300 due outflows has only one in flight there.
          */
         String subject() {
@@ -164,8 +164,8 @@ public final class Admissions implements Claims.RateLimiter {
         final AtomicBoolean singleMayPassBulk = new AtomicBoolean();
         // An instance that holds this many permits has a full reserve, and does not top it up.
         volatile double fullReserve;
-        boolean newestLookUpsFirst;
-        volatile long lookUpsPausedUntilNanos = System.nanoTime();
+        boolean newestLookupsFirst;
+        volatile long lookupsPausedUntilNanos = System.nanoTime();
 
         ProviderState(Account account) {
             this.account = account;
@@ -305,7 +305,7 @@ public final class Admissions implements Claims.RateLimiter {
                 return true;
             }
             if (queue.isOutflowQueue()) {
-                return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookUpsPausedUntilNanos >= 0;
+                return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookupsPausedUntilNanos >= 0;
             }
             if (openBreaker != null && CircuitBreaker.stops(queue.lane()) && !openBreaker.isProbeDue(limit.now())) {
                 return false;
@@ -341,7 +341,7 @@ public final class Admissions implements Claims.RateLimiter {
                 openBreaker.actOnProbe(transactions, provider.account.contract());
             }
             double heldPermits = balances.balanceOf(name);
-            double perSecond = lowerRateForRefusals();
+            double perSecond = lowerRateForRejections();
             double reserve = LOCAL_RESERVE_SECONDS * perSecond;
             provider.fullReserve = reserve * 3 / 4;
             TokenBucket shared = TokenBucket.restore(perSecond, limit.permitsUsedUntil(), limit.now());
@@ -369,21 +369,21 @@ public final class Admissions implements Claims.RateLimiter {
                     && !dueQueues.isEmpty()
                     && dueQueues.stream().allMatch(queue -> queue.lane() == Lane.BULK));
             for (Work work : selection.admitted) {
-                if (work instanceof LookUp lookUp) {
+                if (work instanceof Lookup lookUp) {
                     provider.subjectsInFlight.add(lookUp.subject());
                 }
             }
             return selection.admitted;
         }
 
-        /** Stores the refusals that this instance has had since its last round, and returns the rate in requests a second. */
-        private double lowerRateForRefusals() {
+        /** Stores the rejections that this instance has had since its last round, and returns the rate in requests a second. */
+        private double lowerRateForRejections() {
             double fullRate = Objects.requireNonNullElse(
                     limit.perSecond(), provider.account.contract().httpLimits().requestsPerSecond());
-            int refusals = balances.takeRefusals(name);
-            Slowdown slowdown = refusals == 0
+            int rejections = balances.takeRejections(name);
+            Slowdown slowdown = rejections == 0
                     ? Slowdown.restore(limit.slowedUntil(), limit.now())
-                    : controls.slowDown(name, refusals, fullRate);
+                    : controls.slowDown(name, rejections, fullRate);
             return slowdown.rate(fullRate);
         }
 
@@ -444,7 +444,7 @@ public final class Admissions implements Claims.RateLimiter {
             final List<WorkQueue> waiting = new ArrayList<>(dueQueues);
             TokenBucket bucket;
             Unclaimed unclaimed = unclaimedAtStart;
-            int lookUpsInFlight = provider.subjectsInFlight.size();
+            int lookupsInFlight = provider.subjectsInFlight.size();
             // The one first send that an open breaker lets through.
             @Nullable
             AdmittedRefund probe;
@@ -464,11 +464,11 @@ public final class Admissions implements Claims.RateLimiter {
                 if (probe != null && CircuitBreaker.stops(queue.lane())) {
                     return false;
                 }
-                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for
+                // Lookups of payments and outflows run without a workflow, so the limit on refunds that wait for
                 // Temporal does not apply.
                 return bucket.allowsAnotherCall()
                         && (queue.isOutflowQueue()
-                                ? lookUpsInFlight < MAX_LOOK_UPS_IN_FLIGHT
+                                ? lookupsInFlight < MAX_LOOKUPS_IN_FLIGHT
                                 : unclaimed.hasRoomFor(queue.lane(), bucket));
             }
 
@@ -505,7 +505,7 @@ public final class Admissions implements Claims.RateLimiter {
                 bucket = bucket.minus(work.permits().count());
                 switch (work) {
                     case AdmittedRefund refund -> unclaimed = unclaimed.plus(lane, refund.permits());
-                    case LookUp lookUp -> lookUpsInFlight++;
+                    case Lookup lookUp -> lookupsInFlight++;
                 }
             }
 
@@ -514,7 +514,7 @@ public final class Admissions implements Claims.RateLimiter {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
                 return queue.isOutflowQueue()
-                        ? readDueLookUps(sql, queue, size)
+                        ? readDueLookups(sql, queue, size)
                         : lockDueRefunds(sql, queue, size, inProgress);
             }
         }
@@ -588,23 +588,23 @@ public final class Admissions implements Claims.RateLimiter {
         }
 
         /**
-         * Reads due look-ups, the newest first in one round and the oldest in the next. So the look-ups for a large settlement file do not
+         * Reads due lookups, the newest first in one round and the oldest in the next. So the lookups for a large settlement file do not
          * delay the one for a new webhook, and a stream of webhooks does not starve the file's.
          */
-        private List<Work> readDueLookUps(DSLContext sql, WorkQueue queue, int size) {
-            provider.newestLookUpsFirst = !provider.newestLookUpsFirst;
-            SortOrder order = provider.newestLookUpsFirst ? SortOrder.DESC : SortOrder.ASC;
+        private List<Work> readDueLookups(DSLContext sql, WorkQueue queue, int size) {
+            provider.newestLookupsFirst = !provider.newestLookupsFirst;
+            SortOrder order = provider.newestLookupsFirst ? SortOrder.DESC : SortOrder.ASC;
             List<String> busySubjects = List.copyOf(provider.subjectsInFlight);
             Field<String> slash = DSL.inline("/");
-            var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOK_UP_AT)
+            var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOKUP_AT)
                     .from(OUTFLOWS.forceIndex("ix_outflows_due"))
                     .where(OUTFLOWS.PROVIDER.eq(name), OUTFLOWS.PROVIDER_ACCOUNT.eq(queue.account()))
-                    .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(limit.now()))
+                    .and(OUTFLOWS.NEXT_LOOKUP_AT.le(limit.now()))
                     .and(DSL.field(
                                     "COALESCE({0}, {1})",
                                     String.class, DSL.concat(OUTFLOWS.CALLER, slash, OUTFLOWS.PAYMENT_ID), OUTFLOWS.ID)
                             .notIn(busySubjects))
-                    .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.sort(order))
+                    .orderBy(OUTFLOWS.NEXT_LOOKUP_AT.sort(order))
                     .limit(size);
             var reads = DSL.select(
                             DSL.inline(null, OUTFLOWS.ID), PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID, PAYMENTS.READ_DUE_AT)
@@ -617,7 +617,7 @@ public final class Admissions implements Claims.RateLimiter {
             Map<String, Work> firstBySubject = new LinkedHashMap<>();
             for (var row :
                     sql.fetch(outflows.unionAll(reads).orderBy(DSL.inline(4).sort(order)))) {
-                var lookUp = new LookUp(row.value1(), row.value2(), row.value3(), new Permits(name, 1));
+                var lookUp = new Lookup(row.value1(), row.value2(), row.value3(), new Permits(name, 1));
                 firstBySubject.putIfAbsent(lookUp.subject(), lookUp);
             }
             return List.copyOf(firstBySubject.values());
@@ -634,14 +634,14 @@ public final class Admissions implements Claims.RateLimiter {
     }
 
     /**
-     * Lets the next look-up of the same subject start. If {@code pause} is positive, this instance admits no {@link LookUp} at this
+     * Lets the next lookup of the same subject start. If {@code pause} is positive, this instance admits no {@link Lookup} at this
      * provider for that long.
      */
-    public void lookUpFinished(LookUp lookUp, Duration pause) {
+    public void lookupFinished(Lookup lookUp, Duration pause) {
         ProviderState provider =
                 Objects.requireNonNull(providers.get(lookUp.permits().provider()));
         if (pause.isPositive()) {
-            provider.lookUpsPausedUntilNanos = System.nanoTime() + pause.toNanos();
+            provider.lookupsPausedUntilNanos = System.nanoTime() + pause.toNanos();
         }
         provider.subjectsInFlight.remove(lookUp.subject());
     }

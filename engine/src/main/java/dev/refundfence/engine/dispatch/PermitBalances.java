@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class PermitBalances {
 
     private final Map<String, Double> balances = new ConcurrentHashMap<>();
-    private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
+    private final Map<String, Integer> rejections = new ConcurrentHashMap<>();
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, because a test runs several applications in one process.
     private final ThreadLocal<@Nullable Permits> reservedForThisThread = new ThreadLocal<>();
@@ -49,14 +49,14 @@ public final class PermitBalances {
         add(permits.provider(), permits.count());
     }
 
-    /** Notes that the provider has refused a request for its rate limit. {@link Admissions} then lowers the rate of all instances. */
-    public void countRefusal(String provider) {
-        refusals.merge(provider, 1, Integer::sum);
+    /** Notes that the provider has rejected a request for its rate limit. {@link Admissions} then lowers the rate of all instances. */
+    public void countRejection(String provider) {
+        rejections.merge(provider, 1, Integer::sum);
     }
 
-    /** How many refusals were counted since the last call. */
-    int takeRefusals(String provider) {
-        return Objects.requireNonNullElse(refusals.remove(provider), 0);
+    /** How many rejections were counted since the last call. */
+    int takeRejections(String provider) {
+        return Objects.requireNonNullElse(rejections.remove(provider), 0);
     }
 
     /** Takes the permits if the balance is at least {@code needed}. The balance may become negative. */

@@ -153,7 +153,7 @@ public record ProviderControls(Transactions transactions) {
         OperatorActions.record(sql, new Action(by.operator(), kind, null, detail, by.reason()));
     }
 
-    /** Pauses sends, for example after refused credentials. An existing pause keeps its reason. Returns whether this call paused them. */
+    /** Pauses sends, for example after rejected credentials. An existing pause keeps its reason. Returns whether this call paused them. */
     public boolean pauseAutomatically(String reason, String provider) {
         return transactions.run(sql -> pauseAutomatically(sql, reason, provider));
     }
@@ -169,12 +169,12 @@ public record ProviderControls(Transactions transactions) {
         return TransactionResult.commit(true);
     }
 
-    /** Lowers the rate of all instances for that many refusals. {@code limit}: the provider's rate limit, in requests a second. */
-    Slowdown slowDown(String provider, int refusals, double limit) {
+    /** Lowers the rate of all instances for that many rejections. {@code limit}: the provider's rate limit, in requests a second. */
+    Slowdown slowDown(String provider, int rejections, double limit) {
         return transactions.write(sql -> {
             ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
             Instant now = DatabaseClock.read(sql);
-            Slowdown slowdown = Slowdown.restore(row.getSlowedUntil(), now).afterRefusals(refusals, limit);
+            Slowdown slowdown = Slowdown.restore(row.getSlowedUntil(), now).afterRejections(rejections, limit);
             row.setSlowedUntil(now.plus(slowdown.left()));
             row.update();
             return slowdown;

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public final class UnansweredSends {
 
-    /** If one send in ten loses its reply by chance, a run of this length comes once in 100,000 sends. */
+    /** If one send in ten loses its response by chance, a run of this length comes once in 100,000 sends. */
     public static final int PAYMENTS_IN_A_ROW = 5;
 
     private final Map<String, Run> runs = new HashMap<>();

@@ -27,12 +27,12 @@ public record WorkQueue(String provider, String account, Lane lane, String calle
             SELECT provider, provider_account, lane, caller, MIN(due_at)
             FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue)
             GROUP BY provider, provider_account, lane, caller
-            UNION ALL SELECT provider, provider_account, 'look_up', '', MIN(due_at) FROM (
-                SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
+            UNION ALL SELECT provider, provider_account, 'lookup', '', MIN(due_at) FROM (
+                SELECT provider, provider_account, MIN(next_lookup_at) AS due_at
                 FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
                 UNION ALL SELECT provider, provider_account, MIN(read_due_at)
                 FROM payments FORCE INDEX (ix_payments_read_due) GROUP BY provider, provider_account
-            ) look_ups GROUP BY provider, provider_account""";
+            ) lookups GROUP BY provider, provider_account""";
 
     /** All queues that are not empty. */
     public static List<WorkQueue> readAll(DSLContext sql) {

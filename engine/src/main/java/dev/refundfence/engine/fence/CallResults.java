@@ -21,8 +21,8 @@ import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.sql.TransactionResult;
@@ -41,11 +41,11 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     /** Whether the result is a successful send, and says nothing else about the payment. */
     static boolean isPlainSuccess(CallResult result) {
-        Reply reply = result.reply();
+        Response response = result.response();
         return result.kind() == NextAction.SEND
                 && result.outcome() instanceof ProviderOutcome.Succeeded
-                && reply != null
-                && reply.hint() == null;
+                && response != null
+                && response.hint() == null;
     }
 
     /**
@@ -68,7 +68,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 dedupKey(result),
                 reference(row, result),
                 result.outcome(),
-                Objects.requireNonNull(result.reply()));
+                Objects.requireNonNull(result.response()));
         Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
 
         return TransactionResult.commit(true);
@@ -106,9 +106,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             markEarlierSendsDeclined(refund, result.fence().attempt().number());
         }
         boolean late = !result.fence().equals(refund.currentFence());
-        if (result.reply() != null) {
+        if (result.response() != null) {
             refund.reloadClaims();
-            storeAndApplyReply(refund, result, result.reply(), late);
+            storeAndApplyResponse(refund, result, result.response(), late);
         }
         // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be
         // somebody else's. Recompute the payment's balance.
@@ -120,10 +120,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /**
-     * When the provider replays its stored refusal for an idempotency key, marks the earlier unanswered sends with that key as declined.
+     * When the provider replays its stored rejection for an idempotency key, marks the earlier unanswered sends with that key as declined.
      *
-     * <p>For example, Stripe refuses 45.00 for a low balance, the reply is lost, and the resend gets Stripe's stored refusal. Had the first
-     * send paid, the key would hold its success. If the first send is still under way, it gets the same refusal: a resend after an
+     * <p>For example, Stripe rejects 45.00 for a low balance, the response is lost, and the resend gets Stripe's stored rejection. Had the first
+     * send paid, the key would hold its success. If the first send is still under way, it gets the same rejection: a resend after an
      * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. Later sends are not
      * marked.
      */
@@ -135,7 +135,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 .set(
                         REFUND_ATTEMPTS.DETAIL,
                         "got no answer; attempt " + replayedAttempt
-                                + " got the provider's stored refusal for the same key")
+                                + " got the provider's stored rejection for the same key")
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(refund.row.getId()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.gt(refund.row.getKeyRenewedAfterAttempt()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.lt(replayedAttempt))
@@ -149,7 +149,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return result.kind() == NextAction.SEND ? ReportSource.SEND : ReportSource.LOOKUP;
     }
 
-    /** A claim makes one call, so its id tells a repeated reply. */
+    /** A claim makes one call, so its id tells a repeated response. */
     private static String dedupKey(CallResult result) {
         return source(result).word() + "/" + result.fence().claimId();
     }
@@ -159,8 +159,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 row.getId(), result.fence().attempt().number(), row.getProviderKey(), null);
     }
 
-    /** Stores the reply for a refund whose row the database has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
-    static long storeReplyOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
+    /** Stores the response for a refund whose row the database has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
+    static long storeResponseOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
         var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
         if (reported != null) {
@@ -174,10 +174,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         var about = new ObservationLog.RefundReference(
                 null, null, send.providerKey().value(), null);
         return ObservationLog.append(
-                sql, origin, dedupKey(result), about, result.outcome(), Objects.requireNonNull(result.reply()));
+                sql, origin, dedupKey(result), about, result.outcome(), Objects.requireNonNull(result.response()));
     }
 
-    private void storeAndApplyReply(LockedRefund refund, CallResult result, Reply reply, boolean late) {
+    private void storeAndApplyResponse(LockedRefund refund, CallResult result, Response response, boolean late) {
         RefundJobsRecord row = refund.row;
 
         ProviderContract contract = contracts.apply(row.getProvider());
@@ -185,23 +185,25 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 source(result),
                 late ? Origin.Grade.PROOF : Origin.Grade.LATEST_PROOF,
                 contract == null || contract.isFailureFinal());
-        long id = refund.appendObservation(origin, dedupKey(result), reference(row, result), result.outcome(), reply);
+        long id =
+                refund.appendObservation(origin, dedupKey(result), reference(row, result), result.outcome(), response);
         Transactions.reportAfterCommit(
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
-            Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate.
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateResponse());
+            // A late response (its worker no longer holds the refund) is flagged for the next worker to evaluate.
             // FencedWrites evaluates a timely one before its worker lets go of the refund, and so before any other
             // send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
-        PaymentHint hint = reply.hint();
+        PaymentHint hint = response.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
         // If a success arrives during its claim, FencedWrites records the money later, and until then the amount stays
-        // reserved. But a reply with a PaymentHint can make us fetch the payment from the provider before that write,
+        // reserved. But a response with a PaymentHint can make us fetch the payment from the provider before that
+        // write,
         // so its money is recorded now.
         if (late || !succeeded || hint != null) {
-            EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
+            EvidenceApplier.applyReport(refund, result.outcome(), response, origin);
         }
         Money total = hint == null ? null : hint.refunded();
         if (total != null && (succeeded || result.outcome() instanceof ProviderOutcome.Pending)) {
@@ -219,7 +221,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      */
     private static boolean mayMeanRefundedAlready(ProviderOutcome outcome, ProviderContract contract) {
         ReviewReason reason = OutcomeColumns.reviewReason(outcome);
-        boolean isUnclear = reason == ReviewReason.REFUSAL_UNCLEAR;
+        boolean isUnclear = reason == ReviewReason.DECLINE_UNCLEAR;
         boolean isFinal = reason == null && outcome instanceof ProviderOutcome.Declined;
         return contract.capabilities().readsPayment() && (isUnclear || isFinal);
     }

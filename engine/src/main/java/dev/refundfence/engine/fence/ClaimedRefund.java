@@ -3,7 +3,7 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A refund that a worker has locked under its {@link Fence}. Only this class begins a call or writes a worker's decision, and only a fence
- * yields an instance. A provider's reply is evidence and needs no fence: see {@link CallResults}.
+ * yields an instance. A provider's response is evidence and needs no fence: see {@link CallResults}.
  *
  * <p>Each write returns false if one of its {@link FenceStatements} matched no row; roll back then. Not thread-safe.
  */
@@ -37,7 +37,7 @@ final class ClaimedRefund {
         return new ClaimedRefund(refund, fenced);
     }
 
-    boolean beginLookUp() {
+    boolean beginLookup() {
         return refund.save(fenced::updateDuringClaim) && fenced.beginCall(refund.now());
     }
 
@@ -49,8 +49,9 @@ final class ClaimedRefund {
         return refund.save(fenced::updateDuringClaim) && fenced.beginCall(refund.now());
     }
 
-    boolean stopCall(BeginAnswer.Refused refusal, Duration retryAfter) {
-        return refund.save(fenced::updateDuringClaim) && fenced.stopCall(refusal.reason(), refusal.note(), retryAfter);
+    boolean stopCall(BeginCallResult.Rejected rejection, Duration retryAfter) {
+        return refund.save(fenced::updateDuringClaim)
+                && fenced.stopCall(rejection.reason(), rejection.note(), retryAfter);
     }
 
     /** Moves the refund out of {@code running}, together with the other changes to its row. */

@@ -24,8 +24,8 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Applies a provider's report (an <em>observation</em>) in the transaction that stores it. The <em>outflow</em>, our record of the money
  * that moved, is updated at once. An open refund does not change its outcome here: it becomes due, and the report stays <em>unread</em>
  * until the next worker that claims the refund evaluates it. A <em>proof</em> is a report that can decide a refund; a <em>hint</em> must
- * first be confirmed by a look-up, which is a query to the provider.
+ * first be confirmed by a lookup, which is a query to the provider.
  */
 public final class EvidenceApplier {
 
@@ -71,8 +71,8 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Call it after saving an outflow that operators have confirmed. If that settles an open refund, the refund gets one more look-up, and
-     * its worker completes it unless a look-up shows it pending or failed.
+     * Call it after saving an outflow that operators have confirmed. If that settles an open refund, the refund gets one more lookup, and
+     * its worker completes it unless a lookup shows it pending or failed.
      */
     public static void onOutflowConfirmedByOperators(DSLContext sql, Outflow confirmed) {
         Long refundId = confirmed.paysRefundId();
@@ -88,11 +88,11 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Schedules a look-up for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
-     * look-up ends with the same problem.
+     * Schedules a lookup for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
+     * lookup ends with the same problem.
      */
     private static void scheduleReconcile(LockedRefund refund, String why) {
-        makeLookUpDue(refund);
+        makeLookupDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             refund.row.setPendingReason(why);
             new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "reconcile: " + why).reopen();
@@ -117,7 +117,7 @@ public final class EvidenceApplier {
             LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
-        boolean refusedAndPaid = refund != null && isReportedAsRefusedAndPaid(refund, outflow, reported, outcome);
+        boolean rejectedAndPaid = refund != null && isReportedAsRejectedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
         if (refund != null && hasOvertakenResponse(outflow.outflow(), refund)) {
             outflow.lookUpNoEarlierThan(refund.row.getLeaseUntil());
@@ -130,7 +130,7 @@ public final class EvidenceApplier {
             reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == ReportSource.EVENT) {
-            if (refusedAndPaid) {
+            if (rejectedAndPaid) {
                 PaymentReads.requestAndStopSends(Objects.requireNonNull(refund).payment);
             } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
                 // The outflow's payment has another id than the report's if the caller has corrected that since.
@@ -169,23 +169,23 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Whether one report shows a provider's refund as paid, and another as refused for a cause such as a low balance. A refusal means that
+     * Whether one report shows a provider's refund as paid, and another as rejected for a cause such as a low balance. A rejection means that
      * the money never left, so it contradicts the success whichever came first, unlike money that came back later.
      */
-    private static boolean isReportedAsRefusedAndPaid(
+    private static boolean isReportedAsRejectedAndPaid(
             LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
         ReportedRefund.Status proven = before.outflow().status().proven();
         if (proven == ReportedRefund.Status.SUCCEEDED) {
-            return isRefusalNeedingReview(outcome);
+            return isRejectionNeedingReview(outcome);
         }
         return proven == ReportedRefund.Status.FAILED
                 && reported.status() == ReportedRefund.Status.SUCCEEDED
                 && refund.history().observations().stream()
                         .filter(earlier -> reported.providerRefundId().equals(earlier.providerRefundId()))
-                        .anyMatch(earlier -> isRefusalNeedingReview(earlier.outcome()));
+                        .anyMatch(earlier -> isRejectionNeedingReview(earlier.outcome()));
     }
 
-    private static boolean isRefusalNeedingReview(ProviderOutcome outcome) {
+    private static boolean isRejectionNeedingReview(ProviderOutcome outcome) {
         return outcome instanceof Failed failed && failed.reviewReason() != null;
     }
 
@@ -199,7 +199,7 @@ public final class EvidenceApplier {
 
     /**
      * A settlement file may list money that came back under a new refund id, but with our idempotency key. Reports the outflow that had
-     * completed the refund as failed too, for a look-up to confirm.
+     * completed the refund as failed too, for a lookup to confirm.
      */
     private static void reportOriginalOutflowAsFailed(LockedRefund refund, String returnId, Origin origin) {
         String booked = refund.row.getProviderRefundId();
@@ -212,17 +212,17 @@ public final class EvidenceApplier {
         }
     }
 
-    /** Applies a reply or webhook to this refund's outflows, if the adapter has supplied only an outcome and no {@link ReportedRefund}. */
-    public static void applyReport(LockedRefund refund, ProviderOutcome outcome, Reply reply, Origin origin) {
+    /** Applies a response or webhook to this refund's outflows, if the adapter has supplied only an outcome and no {@link ReportedRefund}. */
+    public static void applyReport(LockedRefund refund, ProviderOutcome outcome, Response response, Origin origin) {
         Money requested = Jobs.amount(refund.row);
         ReportedRefund reported = ReportedRefund.of(outcome, requested);
-        String id = reply.providerRefundId();
+        String id = response.providerRefundId();
         if (reported != null) {
             applyReport(refund.sql, refund, reported, origin, outcome);
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
             List<String> payment = List.of(refund.payment.row().getProviderPaymentId());
             for (String candidate : candidates) {
-                // A hint would have it confirmed again, which wakes this refund for the same unclear look-up.
+                // A hint would have it confirmed again, which wakes this refund for the same unclear lookup.
                 if (isProvenToHaveLeft(refund.sql, origin, candidate)) {
                     continue;
                 }
@@ -231,13 +231,14 @@ public final class EvidenceApplier {
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
             // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes
-            // a look-up.
+            // a lookup.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
-                    reply.amount(),
+                    response.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
-            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the
+            // failureIsFinal is true, so that this unclear response cannot make a refund that is proven failed lower
+            // the
             // payment's refundable amount again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             applyReport(refund.sql, refund, unclear, hint, outcome);
@@ -309,7 +310,7 @@ public final class EvidenceApplier {
 
     /**
      * Whether the provider's repeated report of a refund must be applied to that refund's outflow again. True if the outflow has no proven
-     * status, or a final one that differs from the report's. While the outflow has a hint that awaits its look-up, true only if nothing is
+     * status, or a final one that differs from the report's. While the outflow has a hint that awaits its lookup, true only if nothing is
      * proven and operators have entered another amount than the provider reports. False if there is no outflow. Reads without a lock.
      */
     public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
@@ -327,7 +328,7 @@ public final class EvidenceApplier {
         return proven == null || (proven != ReportedRefund.Status.PENDING && reported.status() != proven);
     }
 
-    private static void makeLookUpDue(LockedRefund refund) {
+    private static void makeLookupDue(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         Instant due = hasUnevaluatedFinalOutcome(refund.history())
                 ? refund.now()
@@ -336,8 +337,8 @@ public final class EvidenceApplier {
             row.setNextRunAt(due);
         }
         row.setNextAction(NextAction.RECONCILE);
-        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the
-        // look-up sets it again.
+        // A hold, such as a missing approval, blocks only sends, so lift it for the lookup. The claim after the
+        // lookup sets it again.
         if (Waits.holdReason(row) != null) {
             Waits.setWaitingForProvider(row);
         }

@@ -76,7 +76,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
         return rows == 1;
     }
 
-    /** Records the new claim. Unique keys refuse an attempt or a claim id that was issued before. */
+    /** Records the new claim. Unique keys reject an attempt or a claim id that was issued before. */
     void openAttempt(NextAction kind, String worker, Instant now) {
         sql.insertInto(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.JOB_ID, fence.jobId())
@@ -88,7 +88,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 .execute();
     }
 
-    /** Begins a worker's step. A late worker gets null, and so is refused before anything is decided. */
+    /** Begins a worker's step. A late worker gets null, and so is rejected before anything is decided. */
     @Nullable
     RefundJobsRecord lock() {
         return sql.selectFrom(REFUND_JOBS)

@@ -13,9 +13,9 @@ import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.engine.types.BeginAnswer.Begun;
-import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.types.BeginCallResult.Begun;
+import dev.refundfence.engine.types.BeginCallResult.Rejected;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
  * and stores the call's result. The {@link Fence} identifies the claim.
  *
  * <p>The result is committed before {@link FencedWrites} acts on it. If the worker dies after that commit, the next write finds the stored
- * reply and decides from it. If it dies between the reply and that commit, the claim shows a begun call without a result: the outcome is
- * unknown, and the next call is a look-up, which asks the provider what became of the send.
+ * response and decides from it. If it dies between the response and that commit, the claim shows a begun call without a result: the outcome is
+ * unknown, and the next call is a lookup, which asks the provider what became of the send.
  *
  * <p>Thread-safe.
  */
@@ -104,20 +104,20 @@ public final class FencedCalls {
 
     /**
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
-     * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for {@link FencedWrites} to act on.
+     * {@link CommitUnknownException}. The reason for a rejection is stored with the claim, for {@link FencedWrites} to act on.
      *
      * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ} if there was no read
      * @param readVersion the version from {@link #prepareRead}; {@code read} is ignored if the payment's version has changed since
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
-     * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a look-up, or the reverse
+     * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a lookup, or the reverse
      */
-    public BeginAnswer begin(
+    public BeginCallResult begin(
             Fence fence,
             NextAction kind,
             PaymentRead read,
             long readVersion,
             Function<SendRequest, @Nullable String> request) {
-        BeginAnswer answer = transactions.run(sql -> {
+        BeginCallResult answer = transactions.run(sql -> {
             ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
             if (claimed == null) {
                 return superseded();
@@ -129,22 +129,22 @@ public final class FencedCalls {
                         + claim.kind().word() + ", not for " + kind.word() + ": no call");
             }
             if (claim.calledAt() != null) {
-                return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
+                return TransactionResult.rollBack(new BeginCallResult.AlreadySent());
             }
             SendFacts facts = SendFactsReader.read(
                     refund, contractIfAccountConfigured(refund.row), maxClaimToCallDelay, read, readVersion);
-            Refused refusal = SendRules.findReasonToStop(facts);
+            Rejected rejection = SendRules.findReasonToStop(facts);
 
-            if (refusal != null) {
-                return stopCall(claimed, refusal, read);
+            if (rejection != null) {
+                return stopCall(claimed, rejection, read);
             }
-            return kind == NextAction.SEND ? beginSend(claimed, read, request) : beginLookUp(claimed);
+            return kind == NextAction.SEND ? beginSend(claimed, read, request) : beginLookup(claimed);
         });
         transactions.report(new MetricEvent.ProviderCallRequested(answer));
         return answer;
     }
 
-    private TransactionResult<BeginAnswer> beginSend(
+    private TransactionResult<BeginCallResult> beginSend(
             ClaimedRefund claimed, PaymentRead read, Function<SendRequest, @Nullable String> request) {
         LockedRefund refund = claimed.refund;
         String text;
@@ -152,30 +152,31 @@ public final class FencedCalls {
             text = request.apply(refund.sendRequest());
         } catch (IllegalArgumentException e) {
             LOG.error("job {} cannot be sent: {}", refund.row.getId(), e.getMessage());
-            return stopCall(claimed, new Refused(StopReason.REQUEST_INVALID), read);
+            return stopCall(claimed, new Rejected(StopReason.REQUEST_INVALID), read);
         }
         if (text == null) {
             return stopCall(
                     claimed,
-                    new Refused(StopReason.REQUEST_INVALID, "the stored request does not match the refund"),
+                    new Rejected(StopReason.REQUEST_INVALID, "the stored request does not match the refund"),
                     read);
         }
 
         return claimed.beginSend(text) ? TransactionResult.commit(new Begun(refund.sendRequest())) : superseded();
     }
 
-    private static TransactionResult<BeginAnswer> beginLookUp(ClaimedRefund claimed) {
-        return claimed.beginLookUp() ? TransactionResult.commit(new Begun(claimed.refund.sendRequest())) : superseded();
+    private static TransactionResult<BeginCallResult> beginLookup(ClaimedRefund claimed) {
+        return claimed.beginLookup() ? TransactionResult.commit(new Begun(claimed.refund.sendRequest())) : superseded();
     }
 
-    private static TransactionResult<BeginAnswer> stopCall(ClaimedRefund claimed, Refused refusal, PaymentRead read) {
+    private static TransactionResult<BeginCallResult> stopCall(
+            ClaimedRefund claimed, Rejected rejection, PaymentRead read) {
         Duration retryAfter =
-                Backoff.retryAfter(read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
-        return claimed.stopCall(refusal, retryAfter) ? TransactionResult.commit(refusal) : superseded();
+                Backoff.retryAfter(read instanceof PaymentRead.NoResponse missing ? missing.notSent() : null);
+        return claimed.stopCall(rejection, retryAfter) ? TransactionResult.commit(rejection) : superseded();
     }
 
-    private static TransactionResult<BeginAnswer> superseded() {
-        return TransactionResult.rollBack(new BeginAnswer.Superseded());
+    private static TransactionResult<BeginCallResult> superseded() {
+        return TransactionResult.rollBack(new BeginCallResult.Superseded());
     }
 
     /** Null unless this process is configured for the refund's provider and account. */
@@ -191,7 +192,7 @@ public final class FencedCalls {
         /** The call's claim had already ended, so the result was applied like a webhook or any other evidence. */
         LATE,
         DUPLICATE,
-        /** The database has lost the refund: see {@link #storeReplyOfLostRefund}. */
+        /** The database has lost the refund: see {@link #storeResponseOfLostRefund}. */
         REFUND_LOST
     }
 
@@ -212,15 +213,15 @@ public final class FencedCalls {
     }
 
     /**
-     * Stores the reply for a refund that the database has lost. It is matched to the refund if the caller repeats its request. Idempotent.
+     * Stores the response for a refund that the database has lost. It is matched to the refund if the caller repeats its request. Idempotent.
      */
-    public void storeReplyOfLostRefund(SendRequest send, CallResult result) {
-        if (result.reply() == null) {
+    public void storeResponseOfLostRefund(SendRequest send, CallResult result) {
+        if (result.response() == null) {
             return;
         }
         String account = Objects.requireNonNull(accountByProvider.apply(send.provider()));
         try {
-            transactions.write(sql -> CallResults.storeReplyOfLostRefund(sql, account, send, result));
+            transactions.write(sql -> CallResults.storeResponseOfLostRefund(sql, account, send, result));
         } catch (DuplicateKeyException duplicate) {
             LOG.debug("the call result of {} was already stored", result.key());
         }

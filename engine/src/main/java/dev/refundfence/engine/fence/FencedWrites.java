@@ -35,7 +35,7 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The one write that ends a claim (one worker's exclusive right to act on a refund): locks the refund if the claim's {@link Fence} is still
  * current, evaluates all stored provider reports, and applies the decision. It needs nothing from the call, so any worker can run it. A
- * <em>look-up</em> asks the provider what became of a send; an <em>outflow</em> is our record of money that left a payment. Idempotent,
+ * <em>lookup</em> asks the provider what became of a send; an <em>outflow</em> is our record of money that left a payment. Idempotent,
  * also after a {@link CommitUnknownException}. Thread-safe.
  */
 public final class FencedWrites {
@@ -80,13 +80,13 @@ public final class FencedWrites {
      * Decides what happens next to the refund. If that is the {@code expected} kind of decision, writes it and ends the claim. Otherwise
      * writes nothing, and returns the new verdict.
      */
-    public WriteAnswer write(Fence fence, Verdict expected) {
+    public WriteResult write(Fence fence, Verdict expected) {
         return write(fence, expected, FencedWrites::decide);
     }
 
     /** Lets tests force a decision. */
-    WriteAnswer write(Fence fence, Verdict expected, Policy policy) {
-        WriteAnswer answer;
+    WriteResult write(Fence fence, Verdict expected, Policy policy) {
+        WriteResult answer;
         try {
             answer = transactions.run(sql -> write(sql, fence, expected, policy));
         } catch (DuplicateKeyException | OutflowOfAnotherRefundException taken) {
@@ -107,14 +107,14 @@ public final class FencedWrites {
         private static final long serialVersionUID = 1L;
     }
 
-    private TransactionResult<WriteAnswer> write(DSLContext sql, Fence fence, Verdict expected, Policy policy) {
+    private TransactionResult<WriteResult> write(DSLContext sql, Fence fence, Verdict expected, Policy policy) {
         ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
         if (claimed == null) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
         }
         LockedRefund refund = claimed.refund;
         ProviderContract contract = contract(refund);
-        refund.row.setNotBefore(earliestLookUpAt(refund, contract));
+        refund.row.setNotBefore(earliestLookupAt(refund, contract));
         Decision decision = policy.decide(refund, contract);
 
         Instant leaseUntil = refund.row.getLeaseUntil();
@@ -125,12 +125,12 @@ public final class FencedWrites {
         // That changes the verdict to a review. If we compared first, the step "manualReview" would not find out, and
         // would send the workflow back to "complete" forever.
         if (decision.verdict() != expected) {
-            return TransactionResult.rollBack(WriteAnswer.verdictChanged(decision.verdict()));
+            return TransactionResult.rollBack(WriteResult.verdictChanged(decision.verdict()));
         }
         PaymentReads.afterClaimEnded(refund.payment, leaseUntil, refund.state() == RefundState.SUCCEEDED);
 
         return TransactionResult.commit(
-                new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text(), null));
+                new WriteResult(WriteResult.Result.APPLIED, refund.status(), decision.text(), null));
     }
 
     /** What {@link #write} would do now. Changes nothing. */
@@ -160,7 +160,7 @@ public final class FencedWrites {
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         ProviderOutcome outcome = combinedOutcome(refund, contract);
-        // Operators' confirmation stands in for an unanswered look-up, but not for one that shows pending or failed.
+        // Operators' confirmation stands in for an unanswered lookup, but not for one that shows pending or failed.
         String confirmed = outcome instanceof Unknown ? refund.payoutConfirmedByOperators() : null;
         if (confirmed != null) {
             outcome = new ProviderOutcome.Succeeded(confirmed);
@@ -168,11 +168,11 @@ public final class FencedWrites {
         Decision decision = RefundPolicy.decide(history.facts(), outcome, contract, history.now());
         return history.hasHintSinceCallBegan()
                 ? RefundPolicy.lookUpInsteadOfResting(
-                        decision, Duration.between(history.now(), earliestLookUpAt(refund, contract)))
+                        decision, Duration.between(history.now(), earliestLookupAt(refund, contract)))
                 : decision;
     }
 
-    /** Combines the provider's reports into one outcome. An unconfirmed one is left out once a look-up has shown that no money moved. */
+    /** Combines the provider's reports into one outcome. An unconfirmed one is left out once a lookup has shown that no money moved. */
     private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         List<Observation> observations = history.observationsOfCurrentKey();
@@ -195,10 +195,10 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.outcomeOfNewestClaim();
-        if (history.facts().isLookUpOfSurelyUnpaidRefund() && isAnsweredByOurRecords(current, observations)) {
+        if (history.facts().isLookupOfSurelyUnpaidRefund() && isAnsweredByOurRecords(current, observations)) {
             current = new ProviderOutcome.NotFound("our records");
         }
-        // Each hint causes a look-up when it arrives. It need not cause another whenever an unsent refund has to wait.
+        // Each hint causes a lookup when it arrives. It need not cause another whenever an unsent refund has to wait.
         if (history.facts().sendsThatMayHaveArrived().isEmpty()
                 && current instanceof ProviderOutcome.NotSent stop
                 && SendRules.consequence(stop.reason()).effect().isTemporary()) {
@@ -208,9 +208,9 @@ public final class FencedWrites {
     }
 
     /**
-     * Whether the unclear look-up of a refund that no send can have paid counts as "not found". For example, it sees an equal refund from the
+     * Whether the unclear lookup of a refund that no send can have paid counts as "not found". For example, it sees an equal refund from the
      * provider's dashboard, and cannot tell whose that is. Our records can, and the checks before the next send deal with that money. A
-     * look-up without an answer is repeated if a report names a refund under our idempotency key. Such a report also outranks "not found"
+     * lookup without an answer is repeated if a report names a refund under our idempotency key. Such a report also outranks "not found"
      * in {@link EvidenceFold}, until it is refuted.
      */
     private static boolean isAnsweredByOurRecords(ProviderOutcome lookUp, List<Observation> observations) {
@@ -222,10 +222,10 @@ public final class FencedWrites {
     }
 
     /**
-     * The earliest time at which a new provider report may cause a look-up: after Retry-After, and, if a report was already waiting when
+     * The earliest time at which a new provider report may cause a lookup: after Retry-After, and, if a report was already waiting when
      * this claim began, after the contract's first polling interval.
      */
-    private static Instant earliestLookUpAt(LockedRefund refund, ProviderContract contract) {
+    private static Instant earliestLookupAt(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         RefundHistory.Claim claim = history.claims().getLast();
         boolean causedByEvidence =
@@ -287,7 +287,7 @@ public final class FencedWrites {
 
     /**
      * Sets what a rescheduled refund waits for. A wait for a top-up of our balance at the provider counts from the send, so that a top-up
-     * between the send and its reply also releases the refund.
+     * between the send and its response also releases the refund.
      */
     private static void updateWait(LockedRefund refund, ProviderContract contract) {
         if (refund.row.getNextAction() == NextAction.SEND
@@ -326,7 +326,7 @@ public final class FencedWrites {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, OutflowKind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
         // The provider has also reported this refund as pending, and that report may be newer than the success, so a
-        // look-up follows.
+        // lookup follows.
         boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
         // Only the operators' word has completed the refund, and must not be stored as the provider's proof.
         boolean isUnproven =
@@ -339,7 +339,7 @@ public final class FencedWrites {
             throw new OutflowOfAnotherRefundException();
         }
         if (mayBeReplayed) {
-            outflow.requestLookUp(origin);
+            outflow.requestLookup(origin);
         }
         outflow.recordAsPayoutOf(row, refund.now());
         outflow.save();
@@ -357,22 +357,22 @@ public final class FencedWrites {
     }
 
     /**
-     * Records the outflows that {@link #complete} does not: any other success in the provider's replies, and a failure that ends
+     * Records the outflows that {@link #complete} does not: any other success in the provider's responses, and a failure that ends
      * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
      */
     private static void recordExtraSuccessesAndFailure(
             LockedRefund refund, Decision decision, ProviderContract contract) {
-        for (Observation reply : refund.history().observations()) {
-            if (reply.attempt() != null
-                    && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
+        for (Observation response : refund.history().observations()) {
+            if (response.attempt() != null
+                    && response.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
                 // A success from an earlier claim was applied before, and the provider may since have proven that this
                 // refund failed. Treat failures as final then, so that applying the old success again does not overturn
                 // that failure.
-                boolean earlier = reply.attempt() < refund.row.getAttempt();
+                boolean earlier = response.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,
-                        reply.outcome(),
+                        response.outcome(),
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
@@ -409,7 +409,7 @@ public final class FencedWrites {
     }
 
     /** The answer for a claim that has ended: either its write was applied before, or another worker has taken the refund over. */
-    private static WriteAnswer answerForEndedClaim(DSLContext sql, Fence fence, Verdict expected) {
+    private static WriteResult answerForEndedClaim(DSLContext sql, Fence fence, Verdict expected) {
         TransitionCause endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))
@@ -417,7 +417,7 @@ public final class FencedWrites {
                 .and(REFUND_ATTEMPTS.CLAIM_ID.eq(fence.claimId().toString()))
                 .fetchOne(REFUND_ATTEMPTS.ENDED_AS);
         if (endedAs == null || endedAs == TransitionCause.TAKEN_OVER) {
-            return WriteAnswer.SUPERSEDED;
+            return WriteResult.SUPERSEDED;
         }
         Verdict written = switch (endedAs) {
             case COMPLETED -> Verdict.COMPLETE;
@@ -427,10 +427,10 @@ public final class FencedWrites {
             default -> Verdict.RESCHEDULE;
         };
         if (written != expected) {
-            return WriteAnswer.verdictChanged(written);
+            return WriteResult.verdictChanged(written);
         }
-        return new WriteAnswer(
-                WriteAnswer.Result.ALREADY_APPLIED,
+        return new WriteResult(
+                WriteResult.Result.ALREADY_APPLIED,
                 LockedRefund.lock(sql, fence.jobId()).status(),
                 endedAs.word(),
                 null);

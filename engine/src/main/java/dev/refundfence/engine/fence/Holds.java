@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets and lifts holds ({@link SendRules#findHold}). A held refund is {@code ready} without a due time, and waits for something like an
- * approval or the end of a dispute. A hold only spares workers useless attempts: the check before each send would refuse the refund anyway.
+ * approval or the end of a dispute. A hold only spares workers useless attempts: the check before each send would reject the refund anyway.
  */
 public final class Holds {
 

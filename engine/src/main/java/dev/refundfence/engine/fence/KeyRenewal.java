@@ -8,12 +8,12 @@ import dev.refundfence.provider.ProviderOutcome;
 /**
  * The one exception to the rule that all sends of a refund carry the same idempotency key (the provider key).
  *
- * <p>For example, Adyen receives a refund of 45.00, and then refuses it by webhook because the balance is too low. After the top-up, the
- * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
+ * <p>For example, Adyen receives a refund of 45.00, and then rejects it by webhook because the balance is too low. After the top-up, the
+ * same key would only get Adyen's first response again, and Stripe likewise repeats a rejection for a day. Such a key is used up: nothing was
  * paid under it, and nothing can be. So the refund's next send gets the {@linkplain ProviderKey#next next key}. The key is kept while
  * a send with it has no known outcome.
  *
- * <p>A refund that operators send without its reversal gets the next key too, because a provider refuses a known key with other parameters.
+ * <p>A refund that operators send without its reversal gets the next key too, because a provider rejects a known key with other parameters.
  */
 final class KeyRenewal {
 
@@ -42,7 +42,7 @@ final class KeyRenewal {
         return history.hasRetryableFailure()
                 || (history.facts().everySendWasDeclined()
                         && history.observationsOfCurrentKey().stream()
-                                .anyMatch(reply -> reply.outcome() instanceof ProviderOutcome.Declined declined
+                                .anyMatch(response -> response.outcome() instanceof ProviderOutcome.Declined declined
                                         && declined.replayed()));
     }
 

@@ -14,7 +14,7 @@ final class Lanes {
             return Lane.NO_CALL;
         }
         if (refund.currentFence() != null) {
-            return Lane.LOOK_UP;
+            return Lane.LOOKUP;
         }
         if (row.getNextAction() == NextAction.SEND) {
             if (refund.history().mayCurrentKeyHavePaid()) {
@@ -22,6 +22,6 @@ final class Lanes {
             }
             return row.getBulk() ? Lane.BULK : Lane.SINGLE;
         }
-        return row.getProviderRefundId() != null && refund.history().unread().isEmpty() ? Lane.POLL : Lane.LOOK_UP;
+        return row.getProviderRefundId() != null && refund.history().unread().isEmpty() ? Lane.POLL : Lane.LOOKUP;
     }
 }

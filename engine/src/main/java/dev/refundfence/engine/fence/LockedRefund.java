@@ -22,7 +22,7 @@ import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
@@ -132,8 +132,8 @@ public final class LockedRefund {
             String dedupKey,
             ObservationLog.RefundReference about,
             ProviderOutcome outcome,
-            Reply reply) {
-        long id = ObservationLog.append(sql, origin, dedupKey, about, outcome, reply);
+            Response response) {
+        long id = ObservationLog.append(sql, origin, dedupKey, about, outcome, response);
         reloadEvidence();
         return id;
     }
@@ -198,8 +198,8 @@ public final class LockedRefund {
 
     /**
      * The provider's id of this refund's only payout, if a webhook has reported its success, and two operators have confirmed that in
-     * place of a look-up; else null. For example, the reply to our 70.00 is lost, and the seller disconnects just after the webhook. No
-     * look-up is answered any more, so operators see the 70.00 in the dashboard and use {@code confirm_outflow}.
+     * place of a lookup; else null. For example, the response to our 70.00 is lost, and the seller disconnects just after the webhook. No
+     * lookup is answered any more, so operators see the 70.00 in the dashboard and use {@code confirm_outflow}.
      */
     @Nullable
     String payoutConfirmedByOperators() {
@@ -306,7 +306,7 @@ public final class LockedRefund {
     }
 
     /**
-     * After a worker was refused a claim, writes only {@code lane} and {@code wake_at}, if the latter changed. Returns whether it wrote.
+     * After a worker was rejected a claim, writes only {@code lane} and {@code wake_at}, if the latter changed. Returns whether it wrote.
      */
     boolean saveWakeUpIfChanged() {
         if (Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))) {

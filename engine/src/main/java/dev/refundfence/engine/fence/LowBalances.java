@@ -24,7 +24,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refunds that wait because the merchant's balance at their provider, or their seller's, is too low. If the provider has refused such
+ * The refunds that wait because the merchant's balance at their provider, or their seller's, is too low. If the provider has rejected such
  * a refund, it is in review as {@code insufficient_balance} or {@code seller_balance_low}. If the provider has queued it, it is polled as usual, because the provider pays it by itself
  * after a top-up.
  *
@@ -45,7 +45,7 @@ public final class LowBalances {
 
     // A refund stays in review while an operator's decision on it awaits approval. The gate would stop it anyway, and
     // the decision could then no longer be approved.
-    private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
+    private static final Condition IS_REJECTED_AND_UNDECIDED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW)
             .andNotExists(DSL.selectOne()
@@ -68,7 +68,7 @@ public final class LowBalances {
             .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
             .and(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
             .and(REFUND_JOBS.WAITING_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
-            .and(IS_REFUSED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
+            .and(IS_REJECTED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
 
     private final Transactions transactions;
     private final WaitingRefunds.GroupScans waitingRefundScan =
@@ -143,7 +143,7 @@ public final class LowBalances {
     }
 
     /**
-     * Releases the refunds that were sent before their provider's last top-up: a refused one is sent again, and a queued one is polled now.
+     * Releases the refunds that were sent before their provider's last top-up: a rejected one is sent again, and a queued one is polled now.
      * Each call continues where the last one ended, and releases at most {@code limit} of each kind and provider. Returns their ids.
      */
     public List<Long> releaseToppedUp(int limit) {

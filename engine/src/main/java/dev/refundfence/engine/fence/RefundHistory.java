@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a decision about a refund needs, read after its row is locked. A <em>claim</em> is one worker's turn to
- * call the provider for the refund, and an <em>observation</em> is a stored report from the provider, such as a reply or a webhook.
+ * call the provider for the refund, and an <em>observation</em> is a stored report from the provider, such as a response or a webhook.
  *
  * @param row the refund. If it is locked, its changes in this transaction show in {@link #facts}
  * @param now the database's time
@@ -61,7 +61,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     record Evidence(List<Observation> all, List<Observation> ofEarlierKeys, Map<Observation, Instant> unread) {}
 
     /**
-     * Reads the refund's history. Unless its payment is locked, use the history only for display, and decide nothing on it. The reply to a
+     * Reads the refund's history. Unless its payment is locked, use the history only for display, and decide nothing on it. The response to a
      * call in flight may be stored during the read even then, unless the refund is locked too.
      */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
@@ -149,7 +149,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The observations that still count after a key renewal: all but the refusals under earlier provider keys, and the reports about a
+     * The observations that still count after a key renewal: all but the rejections under earlier provider keys, and the reports about a
      * provider's refund that failed under such a key.
      */
     List<Observation> observationsOfCurrentKey() {
@@ -177,10 +177,10 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The review reason of the provider's newest proven refusal or failure, under any idempotency key; null if there is no such report, or
+     * The review reason of the provider's newest proven rejection or failure, under any idempotency key; null if there is no such report, or
      * it needs no operator.
      */
-    public @Nullable ReviewReason reviewReasonOfLastRefusal() {
+    public @Nullable ReviewReason reviewReasonOfLastRejection() {
         return observations().stream()
                 .filter(Observation::isProof)
                 .filter(seen -> seen.outcome() instanceof ProviderOutcome.Declined
@@ -228,7 +228,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
             // Some reasons for not making the call require a query to the provider next. Unknown causes that query, as
             // it does for a call that got no answer.
-            return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
+            return SendRules.consequence(reason).effect() == SendRules.Effect.LOOKUP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());
         }
@@ -241,7 +241,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 .orElse(new ProviderOutcome.Unknown(why));
     }
 
-    /** Whether a webhook or a settlement line needs a look-up, and came too late for the newest claim's call to check it. */
+    /** Whether a webhook or a settlement line needs a lookup, and came too late for the newest claim's call to check it. */
     boolean hasHintSinceCallBegan() {
         Instant began = claims.getLast().call().begunAt();
         return observations().stream()

@@ -27,7 +27,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
                         .and(OUTFLOWS.PROVIDER_PAYMENT_ID.isNull())
                         .and(OUTFLOWS.CALLER.isNull())
                         .and(OUTFLOWS.STATE.eq(OutflowState.REPORTED))
-                        .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
+                        .and(OUTFLOWS.NEXT_LOOKUP_AT.isNotNull()));
     }
 
     boolean exist() {

@@ -36,7 +36,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the {@link SendFacts} on which {@code SendRules} allow or refuse a refund's provider call.
+ * Collects the {@link SendFacts} on which {@code SendRules} allow or reject a refund's provider call.
  */
 final class SendFactsReader {
 

@@ -21,7 +21,7 @@ import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +51,7 @@ public final class Transitions {
      */
     public static Field<Long> refundableMinorAtRejection() {
         return DSL.when(
-                REFUND_JOBS.REFUSED.isTrue(),
+                REFUND_JOBS.REJECTED.isTrue(),
                 DSL.select(DSL.max(REFUND_TRANSITIONS.REFUNDABLE_MINOR))
                         .from(REFUND_TRANSITIONS)
                         .where(REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID)));
@@ -65,7 +65,7 @@ public final class Transitions {
             Waits.setWaitingForProvider(row);
         }
         setStateAndDependentColumns(row, transition.to(), row.getCreatedAt());
-        row.setRefused(cause == TransitionCause.REFUSED);
+        row.setRejected(cause == TransitionCause.REJECTED);
         row.setEndedUnpaid(cause == TransitionCause.CANCELLED);
         row.setId(sql.insertInto(REFUND_JOBS)
                 .set(row)
@@ -102,12 +102,13 @@ public final class Transitions {
         if (to.isClosed()) {
             Waits.set(refund.row, followUp(refund, transition.from(), cause), refund.now());
         }
-        if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
+        if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRejected())) {
             refund.row.setEndedUnpaid(true);
-            refund.row.setRefused(false);
+            refund.row.setRejected(false);
             refund.payment.note(PaymentChange.RECORDS);
         }
-        // The provider's replies and webhooks count as evaluated once the refund leaves RUNNING or closes. If one still
+        // The provider's responses and webhooks count as evaluated once the refund leaves RUNNING or closes. If one
+        // still
         // needs the provider's confirmation, the query for that stays scheduled in the table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             refund.markAllEvidenceRead();
@@ -186,8 +187,8 @@ public final class Transitions {
         historyRow.setReason(Truncate.textOrNull(reason, MAX_REASON_LENGTH));
         historyRow.setReviewReason(row.getReviewReason());
         historyRow.setAt(row.getUpdatedAt());
-        if (transition.cause() == TransitionCause.REFUSED
-                && RefusalCode.of(row.getFailureCode()) == RefusalCode.EXCEEDS_REFUNDABLE) {
+        if (transition.cause() == TransitionCause.REJECTED
+                && RejectionCode.of(row.getFailureCode()) == RejectionCode.EXCEEDS_REFUNDABLE) {
             historyRow.setRefundableMinor(StoredPayment.of(payment.row()).refundableMinor());
         }
         long id = sql.insertInto(REFUND_TRANSITIONS)

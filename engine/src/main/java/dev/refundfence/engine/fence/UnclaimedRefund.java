@@ -50,13 +50,13 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "the balance was topped up");
     }
 
-    /** Cancels a refund whose approval an operator has refused. */
+    /** Cancels a refund whose approval an operator has rejected. */
     public void reject() {
         refund.row.setFailureCode(ProposalStatus.REJECTED.word());
         cancel();
     }
 
-    /** Ends the review with a look-up, which is due at once. */
+    /** Ends the review with a lookup, which is due at once. */
     public void lookUpAgain() {
         makeDue(NextAction.RECONCILE, TransitionCause.LOOK_UP_AGAIN, "reviewed: look_up_again");
     }

@@ -13,7 +13,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.rules.PayoutFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
@@ -104,7 +104,8 @@ public final class WakeUps {
         void replaceOutdatedStop(Fence fence, StopReason stop) {
             if (mayBeOver(stop, fence.jobId())) {
                 ClaimedRefund claimed = Objects.requireNonNull(ClaimedRefund.lock(payment.sql, fence));
-                var checkAgain = new BeginAnswer.Refused(StopReason.STALLED, "the payment has changed since its check");
+                var checkAgain =
+                        new BeginCallResult.Rejected(StopReason.STALLED, "the payment has changed since its check");
                 if (!claimed.stopCall(checkAgain, Duration.ZERO)) {
                     throw claimed.refund.changedUnderLock();
                 }
@@ -127,7 +128,7 @@ public final class WakeUps {
 
             boolean isRegisteredAnew = changes.contains(PaymentChange.REGISTRATION);
             return switch (reason) {
-                case DISPUTED, OTHER_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE ->
+                case DISPUTED, EXTERNAL_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE ->
                     books.isWhollyChargedBack()
                             || SendRules.findReasonsToStop(PayoutFacts.ofRecords(books, refundId, disputed)).stream()
                                     .noneMatch(stop -> stop.reason() == reason);
@@ -155,7 +156,7 @@ public final class WakeUps {
                     ? null
                     : history.claims().getLast().call().stopReason();
             boolean isDeclineOver = mayDeclineBeOver(review)
-                    && review == history.reviewReasonOfLastRefusal()
+                    && review == history.reviewReasonOfLastRejection()
                     && !history.mayCurrentKeyHavePaid();
 
             // The gate would stop a refund with a waiting proposal anyway,

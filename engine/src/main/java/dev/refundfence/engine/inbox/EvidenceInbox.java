@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores providers' webhooks and settlement lines, whenever they arrive and even if they match no refund. Unlike a worker's writes, they
- * need no fencing token. A <em>hint</em> is a report that a look-up at the provider must check; a <em>proof</em> needs no check.
+ * need no fencing token. A <em>hint</em> is a report that a lookup at the provider must check; a <em>proof</em> needs no check.
  * Thread-safe.
  */
 public final class EvidenceInbox {
@@ -65,30 +65,30 @@ public final class EvidenceInbox {
         this.transactions = transactions;
     }
 
-    public sealed interface InboxAnswer {
+    public sealed interface InboxResult {
 
         /** The report was stored as {@code observationId}, and is about one of our refunds; {@code refund} is that refund's request. */
-        record Matched(long observationId, ValidRefundRequest refund) implements InboxAnswer {}
+        record Matched(long observationId, ValidRefundRequest refund) implements InboxResult {}
 
         /** The stored report matches no refund of ours but names a payment of ours, whose balance it lowers until it is looked up. */
-        record OutsideRefund(long observationId) implements InboxAnswer {}
+        record ExternalRefund(long observationId) implements InboxResult {}
 
         /** The report was stored, and matches no known refund and no known payment. */
-        record Unmatched(long observationId) implements InboxAnswer {}
+        record Unmatched(long observationId) implements InboxResult {}
 
         /** The same event was stored before: nothing was done. */
-        record Duplicate() implements InboxAnswer {}
+        record Duplicate() implements InboxResult {}
     }
 
     /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
-    public InboxAnswer store(Origin origin, ProviderEvent event) {
+    public InboxResult store(Origin origin, ProviderEvent event) {
         return store(origin, dedupKey(origin, event.id()), event);
     }
 
-    /** Stores a settlement file's line, to be checked by a look-up. A repeated line is stored once, but applied again. */
+    /** Stores a settlement file's line, to be checked by a lookup. A repeated line is stored once, but applied again. */
     public void store(String provider, String account, SettlementLine line) {
         var origin = new Origin(provider, account, ReportSource.SETTLEMENT, Origin.Grade.HINT, true);
-        if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxAnswer.Duplicate) {
+        if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxResult.Duplicate) {
             applyRepeatedReport(origin, line.toEvent().refundRef(), line.toReportedRefund());
         }
     }
@@ -113,19 +113,19 @@ public final class EvidenceInbox {
                         line.amount().toString()));
     }
 
-    /** Stores the refunds of a provider's list that our records lack, to be checked by look-ups. Idempotent. */
+    /** Stores the refunds of a provider's list that our records lack, to be checked by lookups. Idempotent. */
     public void storeListedRefunds(
             String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
             return;
         }
-        var origin = Origin.ofLookUp(provider, account, contract, Origin.Grade.HINT);
+        var origin = Origin.ofLookup(provider, account, contract, Origin.Grade.HINT);
         for (ProviderEvent event : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, listed))) {
-            String status = event.reply().statusWord();
-            InboxAnswer answer =
+            String status = event.response().statusWord();
+            InboxResult answer =
                     store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
             ReportedRefund reported = event.refund();
-            if (answer instanceof InboxAnswer.Duplicate
+            if (answer instanceof InboxResult.Duplicate
                     && reported != null
                     && transactions.read(sql -> EvidenceApplier.mustApplyAgain(sql, origin, reported))) {
                 applyRepeatedReport(origin, event.refundRef(), reported);
@@ -134,13 +134,13 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Marks as confirmed the succeeded refunds in the provider's list that we did not send, which saves one look-up for each. Overrules no
+     * Marks as confirmed the succeeded refunds in the provider's list that we did not send, which saves one lookup for each. Overrules no
      * earlier confirmation, no decision of operators and no report of a failure. Idempotent.
      */
     public void confirmListedRefunds(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
-        var origin = Origin.ofLookUp(query.provider(), query.account(), contract, Origin.Grade.PROOF);
+        var origin = Origin.ofLookup(query.provider(), query.account(), contract, Origin.Grade.PROOF);
         List<ProviderEvent> outside = listed.stream()
-                .filter(event -> ListedRefunds.isSucceededOutsideRefund(event, query))
+                .filter(event -> ListedRefunds.isSucceededExternalRefund(event, query))
                 .toList();
         List<ProviderEvent> toConfirm = outside.isEmpty()
                 ? outside
@@ -279,20 +279,20 @@ public final class EvidenceInbox {
         return new DisputeInbox(transactions).storeFromPaymentRead(provider, account, dispute, took);
     }
 
-    private InboxAnswer store(Origin origin, String dedupKey, ProviderEvent event) {
+    private InboxResult store(Origin origin, String dedupKey, ProviderEvent event) {
         try {
             return transactions.write(sql -> appendAndApply(sql, origin, dedupKey, event));
         } catch (DuplicateKeyException seen) {
-            return new InboxAnswer.Duplicate();
+            return new InboxResult.Duplicate();
         }
     }
 
-    private static InboxAnswer appendAndApply(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
+    private static InboxResult appendAndApply(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         LockedRefund refund = lockMatchingRefund(sql, origin, event.refundRef(), event.refund());
         ReportedRefund reported = event.refund();
         ReportedRefund reportToApply =
-                reported == null && refund == null ? lookUpTriggerIfPaidOut(sql, origin, event.refundRef()) : reported;
-        InboxAnswer answer;
+                reported == null && refund == null ? lookupTriggerIfPaidOut(sql, origin, event.refundRef()) : reported;
+        InboxResult answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
             boolean ours = reportToApply != null
@@ -300,20 +300,20 @@ public final class EvidenceInbox {
                                     .row()
                                     .getCaller()
                             != null;
-            answer = ours ? new InboxAnswer.OutsideRefund(id) : new InboxAnswer.Unmatched(id);
+            answer = ours ? new InboxResult.ExternalRefund(id) : new InboxResult.Unmatched(id);
         } else {
             ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
             answer = storeMatched(refund, origin, dedupKey, event);
             if (reported == null) {
-                EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
+                EvidenceApplier.applyReport(refund, outcome, event.response(), origin);
             } else if (!EvidenceApplier.repeatsResponseOfCurrentClaim(refund, outcome)) {
                 EvidenceApplier.applyReport(sql, refund, reported, origin, outcome);
             }
         }
         // Apply what the webhook says about the payment, such as its refunded total. If the webhook only names a refund
-        // and we know that refund, skip this: the look-up of that refund will show what changed.
-        if (event.reply().hint() != null && (reported != null || (refund == null && reportToApply == null))) {
-            applyPaymentHint(sql, origin, event.reply().hint());
+        // and we know that refund, skip this: the lookup of that refund will show what changed.
+        if (event.response().hint() != null && (reported != null || (refund == null && reportToApply == null))) {
+            applyPaymentHint(sql, origin, event.response().hint());
         }
         return answer;
     }
@@ -323,7 +323,7 @@ public final class EvidenceInbox {
      * that refund lowers a payment's balance in our records. For example, Adyen reports the reversal of a refund whose idempotency key our
      * database has lost.
      */
-    private static @Nullable ReportedRefund lookUpTriggerIfPaidOut(
+    private static @Nullable ReportedRefund lookupTriggerIfPaidOut(
             DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String id = about.providerRefundId();
         OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
@@ -340,19 +340,19 @@ public final class EvidenceInbox {
                 sql, new MetricEvent.EvidenceStored(origin.source().word(), false));
         var about = new ObservationLog.RefundReference(
                 null, null, event.refundRef().providerKey(), event.refundRef().providerRefundId());
-        return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
+        return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.response());
     }
 
-    static InboxAnswer.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
+    static InboxResult.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
         ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
         RefundJobsRecord row = refund.row();
         Transactions.reportAfterCommit(
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         var about = new ObservationLog.RefundReference(
                 row.getId(), null, row.getProviderKey(), event.refundRef().providerRefundId());
-        long id = refund.appendObservation(origin, dedupKey, about, outcome, event.reply());
+        long id = refund.appendObservation(origin, dedupKey, about, outcome, event.response());
         EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
-        return new InboxAnswer.Matched(id, Jobs.request(row));
+        return new InboxResult.Matched(id, Jobs.request(row));
     }
 
     /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund id; null if neither finds one. */

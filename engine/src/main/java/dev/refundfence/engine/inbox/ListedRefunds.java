@@ -99,8 +99,8 @@ final class ListedRefunds {
         return listed.stream()
                 .filter(event -> {
                     ReportedRefund reported = event.refund();
-                    // Some providers also list the requests that they refused. A failure under the key of a send that
-                    // may have arrived is kept, because it may arrive before the send's reply.
+                    // Some providers also list the requests that they rejected. A failure under the key of a send that
+                    // may have arrived is kept, because it may arrive before the send's response.
                     if (reported == null) {
                         return true;
                     }
@@ -113,7 +113,7 @@ final class ListedRefunds {
     }
 
     /** Whether the entry is a succeeded refund of this payment that we did not send, as it has no idempotency key of ours. */
-    static boolean isSucceededOutsideRefund(ProviderEvent event, PaymentQuery payment) {
+    static boolean isSucceededExternalRefund(ProviderEvent event, PaymentQuery payment) {
         ReportedRefund reported = event.refund();
         return reported != null
                 && event.refundRef().providerKey() == null

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our
  * idempotency key or by the provider's refund id. An orphan was never checked against the refund's request, so it cannot decide the
- * refund's outcome, and only causes a look-up at the provider. Thread-safe.
+ * refund's outcome, and only causes a lookup at the provider. Thread-safe.
  */
 public final class OrphanMatcher {
 
@@ -119,7 +119,7 @@ public final class OrphanMatcher {
                 Observation orphan = refund.matchObservation(match.observationId());
                 EvidenceApplier.onNewObservation(refund, orphan);
                 if (refund.state().isClosed()) {
-                    scheduleOutflowLookUp(refund, orphan);
+                    scheduleOutflowLookup(refund, orphan);
                 }
                 return true;
             });
@@ -129,7 +129,7 @@ public final class OrphanMatcher {
     }
 
     /** No worker polls a closed refund, so have the provider's refund that the orphan names looked up: it may have paid {@code refund}. */
-    private static void scheduleOutflowLookUp(LockedRefund refund, Observation orphan) {
+    private static void scheduleOutflowLookup(LockedRefund refund, Observation orphan) {
         String id = orphan.providerRefundId();
         if (id == null) {
             return;
@@ -150,7 +150,7 @@ public final class OrphanMatcher {
      */
     public static @Nullable Long findUnmatchedRefundMinor(DSLContext sql, PaymentsRecord payment, ProviderKey key) {
         // Such a refund counts as external money, so an ordinary payment needs no query.
-        if (payment.getOutsideMinor() == 0) {
+        if (payment.getExternalMinor() == 0) {
             return null;
         }
         return sql.select(OUTFLOWS.AMOUNT_MINOR)

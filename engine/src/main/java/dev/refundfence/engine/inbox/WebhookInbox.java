@@ -9,13 +9,13 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Batch;
@@ -164,8 +164,8 @@ public final class WebhookInbox {
                         event.id(),
                         status,
                         event.refundRef().providerRefundId(),
-                        event.reply().amount(),
-                        event.reply().payload());
+                        event.response().amount(),
+                        event.response().payload());
             case Disputed(Dispute dispute) ->
                 orphan(
                         status,
@@ -184,7 +184,7 @@ public final class WebhookInbox {
                 orphan(status, payment, uncollected.amount(), facts.with("event", uncollected.eventType()));
             default -> null;
         };
-        if (orphan != null && evidence.store(origin, orphan) instanceof InboxAnswer.Unmatched stored) {
+        if (orphan != null && evidence.store(origin, orphan) instanceof InboxResult.Unmatched stored) {
             LOG.warn(
                     "{} sent an event that fits no registered payment ({}): orphan {}",
                     origin.provider(),
@@ -207,7 +207,7 @@ public final class WebhookInbox {
                 id,
                 ProviderEvent.RefundRef.NONE,
                 send -> ProviderEvent.CHANGED,
-                new Reply(status, amount, payload, name, null));
+                new Response(status, amount, payload, name, null));
     }
 
     private static List<String> paymentIds(WebhookMessage message) {
@@ -237,30 +237,31 @@ public final class WebhookInbox {
                 PAYMENTS.SELLER.eq(seller)));
     }
 
-    private static void log(String provider, ProviderEvent event, InboxAnswer answer) {
+    private static void log(String provider, ProviderEvent event, InboxResult answer) {
         switch (answer) {
-            // This is normal: a webhook with only the provider's refund id often arrives before the reply to our refund
+            // This is normal: a webhook with only the provider's refund id often arrives before the response to our
+            // refund
             // request tells us that id.
-            case InboxAnswer.Unmatched stored
+            case InboxResult.Unmatched stored
             when event.isChangeNotice() ->
                 LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
-            case InboxAnswer.Unmatched stored
+            case InboxResult.Unmatched stored
             when event.isUnreadable() ->
                 LOG.warn(
                         "{} sent an event that we do not understand. It is stored whole as orphan {}."
                                 + " If the webhook sends thin or simple payloads, choose full ones",
                         provider,
                         stored.observationId());
-            case InboxAnswer.Unmatched stored ->
+            case InboxResult.Unmatched stored ->
                 LOG.warn(
                         "{} reported a refund that matches none of ours: observation {}",
                         provider,
                         stored.observationId());
-            case InboxAnswer.OutsideRefund stored ->
+            case InboxResult.ExternalRefund stored ->
                 LOG.info("{} reported a refund made elsewhere: observation {}", provider, stored.observationId());
-            case InboxAnswer.Matched stored ->
+            case InboxResult.Matched stored ->
                 LOG.info("{} sent a webhook about {}", provider, stored.refund().key());
-            case InboxAnswer.Duplicate again -> LOG.info("A webhook from {} was a duplicate", provider);
+            case InboxResult.Duplicate again -> LOG.info("A webhook from {} was a duplicate", provider);
         }
     }
 }

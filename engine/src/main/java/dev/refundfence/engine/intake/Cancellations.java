@@ -11,12 +11,12 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
-import dev.refundfence.refund.CancelAnswer.Cancelled;
-import dev.refundfence.refund.CancelAnswer.Closed;
-import dev.refundfence.refund.CancelAnswer.InProgress;
-import dev.refundfence.refund.CancelAnswer.NotFound;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.CancellationResult.AlreadySent;
+import dev.refundfence.refund.CancellationResult.Cancelled;
+import dev.refundfence.refund.CancellationResult.Closed;
+import dev.refundfence.refund.CancellationResult.InProgress;
+import dev.refundfence.refund.CancellationResult.NotFound;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.sql.CommitUnknownException;
@@ -43,16 +43,16 @@ public final class Cancellations {
      * Cancels a refund if {@link CancelRule#canCancel} allows it. For an unknown key it leaves a tombstone ({@link OperationKeys}).
      * Idempotent, also after a {@link CommitUnknownException}.
      */
-    public CancelAnswer cancel(RefundKey key) {
+    public CancellationResult cancel(RefundKey key) {
         return cancelOrLeaveTombstone(key, "caller " + key.caller().value(), sql -> {});
     }
 
     /** Like {@link #cancel(RefundKey)}, for an operator. {@code action} goes to the audit log if this call cancels anything. */
-    public CancelAnswer cancel(RefundKey key, Action action) {
+    public CancellationResult cancel(RefundKey key, Action action) {
         return cancelOrLeaveTombstone(key, action.operator(), sql -> OperatorActions.record(sql, action));
     }
 
-    private CancelAnswer cancelOrLeaveTombstone(RefundKey key, String actor, Consumer<DSLContext> audit) {
+    private CancellationResult cancelOrLeaveTombstone(RefundKey key, String actor, Consumer<DSLContext> audit) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
             boolean isNewKey = OperationKeys.tryToTake(sql, key);
@@ -61,7 +61,7 @@ public final class Cancellations {
                 audit.accept(sql);
             }
             return refund == null
-                    ? TransactionResult.commit(new CancelAnswer.CancelledBeforeRequest())
+                    ? TransactionResult.commit(new CancellationResult.CancelledBeforeRequest())
                     : cancel(refund, actor, null);
         });
     }
@@ -87,7 +87,7 @@ public final class Cancellations {
     }
 
     /** Cancels a stored refund for its requester, and stores {@code code} as its failure code. Idempotent. */
-    public CancelAnswer cancelAsRequester(long jobId, String requester, String code) {
+    public CancellationResult cancelAsRequester(long jobId, String requester, String code) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
             return cancel(LockedRefund.lock(sql, jobId), requester, code);
@@ -98,16 +98,16 @@ public final class Cancellations {
      * Like {@link #cancel(RefundKey)}, for an operator, and with an entry in the audit log. An unknown key is probably mistyped, and gets no
      * tombstone.
      */
-    public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
+    public CancellationResult cancelAsOperator(RefundKey key, String operator) {
         return cancelAndAudit(key, operator, refund -> {});
     }
 
     /** Like {@link #cancelAsOperator}, for a user of Temporal who has cancelled the refund's workflow. */
-    public CancelAnswer cancelFromWorkflow(RefundKey key) {
+    public CancellationResult cancelFromWorkflow(RefundKey key) {
         return cancelAndAudit(key, TEMPORAL_USER, LockedRefund::markLockedByItsWorkflow);
     }
 
-    private CancelAnswer cancelAndAudit(RefundKey key, String operator, Consumer<LockedRefund> prepare) {
+    private CancellationResult cancelAndAudit(RefundKey key, String operator, Consumer<LockedRefund> prepare) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
             LockedRefund refund = LockedRefund.lock(sql, key);
@@ -145,7 +145,8 @@ public final class Cancellations {
         });
     }
 
-    private static TransactionResult<CancelAnswer> cancel(LockedRefund refund, String actor, @Nullable String code) {
+    private static TransactionResult<CancellationResult> cancel(
+            LockedRefund refund, String actor, @Nullable String code) {
         if (!CancelRule.canCancel(refund)) {
             return TransactionResult.rollBack(answerWhenNotCancellable(refund));
         }
@@ -153,13 +154,13 @@ public final class Cancellations {
         return TransactionResult.commit(new Cancelled(refund.status()));
     }
 
-    private static CancelAnswer answerWhenNotCancellable(LockedRefund refund) {
+    private static CancellationResult answerWhenNotCancellable(LockedRefund refund) {
         RefundStatus status = refund.status();
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
         }
         return !CancelRule.maySendHavePaid(refund.history())
                 ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_AFTER_WHILE_IN_REVIEW))
-                : new AlreadyBegun(status);
+                : new AlreadySent(status);
     }
 }

@@ -5,8 +5,8 @@ import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.DailyTotalsRecord;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -36,10 +36,10 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
 
     /**
      * Adds the refund to its caller's total for today, and locks that row; take no further lock afterwards. Returns null if the total is
-     * within the limit, or else a refusal, after which the transaction must be rolled back.
+     * within the limit, or else a rejection, after which the transaction must be rolled back.
      */
-    public AcceptAnswer.@Nullable Refused tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
-        return refuseIfOverLimit(
+    public IntakeResult.@Nullable Rejected tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
+        return rejectIfOverLimit(
                 request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
     }
 
@@ -51,12 +51,12 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         return left;
     }
 
-    /** Refuses a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
-    AcceptAnswer.@Nullable Refused refuseIfAloneOverLimit(ValidRefundRequest request) {
-        return refuseIfOverLimit(request, () -> request.amount().minor());
+    /** Rejects a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
+    IntakeResult.@Nullable Rejected rejectIfAloneOverLimit(ValidRefundRequest request) {
+        return rejectIfOverLimit(request, () -> request.amount().minor());
     }
 
-    private AcceptAnswer.@Nullable Refused refuseIfOverLimit(
+    private IntakeResult.@Nullable Rejected rejectIfOverLimit(
             ValidRefundRequest request, LongSupplier totalWithThisRefund) {
         String caller = request.key().caller().value();
         Map<String, Long> limits = byCaller.getOrDefault(caller, Map.of());
@@ -71,8 +71,8 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         long most = isBulk ? limitForBulk(limit.minor()) : limit.minor();
         return amount.minor() <= most && totalWithThisRefund.getAsLong() <= most
                 ? null
-                : new AcceptAnswer.Refused(
-                        RefusalCode.DAILY_LIMIT_EXCEEDED,
+                : new IntakeResult.Rejected(
+                        RejectionCode.DAILY_LIMIT_EXCEEDED,
                         "amount_minor: this would take " + caller + " over its " + limit + " a day (refunds.callers."
                                 + caller + ".limits." + amount.currency() + ")"
                                 + (isBulk ? ", or into the last tenth, which bulk refunds may not use" : "")

@@ -16,7 +16,7 @@ import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
-import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.intake.rules.HistoryMatching;
 import dev.refundfence.engine.intake.rules.HistoryMatching.KnownRefund;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
@@ -31,7 +31,7 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  *       paid such a request, and is external money like any refund that we did not send.
  * </ul>
  *
- * <p>An import never removes a recorded outflow. After a {@link RefusedException} the transaction must be rolled back.
+ * <p>An import never removes a recorded outflow. After a {@link RejectedException} the transaction must be rolled back.
  */
 final class EarlierRefundImporter {
 
@@ -195,7 +195,7 @@ final class EarlierRefundImporter {
 
     /**
      * For example, 80.00 were loaded at Adyen as a refund without an id, and the next export marks them as a transfer. Under the same key
-     * they count once. Without one they may be two payouts, so the entry is refused.
+     * they count once. Without one they may be two payouts, so the entry is rejected.
      */
     private boolean isStoredAsTheOtherKind(String field, EarlierRefund refund, Collection<KnownRefund> matched) {
         Set<String> declaredBefore = payment.allBooks().outflows().stream()
@@ -418,7 +418,7 @@ final class EarlierRefundImporter {
         return new Money(minor, payment.row().getCurrency());
     }
 
-    private static RefusedException invalid(String message) {
-        return new RefusedException(RefusalCode.HISTORY_INVALID, message);
+    private static RejectedException invalid(String message) {
+        return new RejectedException(RejectionCode.HISTORY_INVALID, message);
     }
 }

@@ -16,8 +16,8 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class PaymentIntake {
         this.payments = new Payments(transactions);
     }
 
-    public RegisterAnswer register(Payment payment) {
+    public RegistrationResult register(Payment payment) {
         return register(payment, null);
     }
 
@@ -53,12 +53,12 @@ public final class PaymentIntake {
      *
      * @param isAmountFromFile whether the provider could not be asked for the captured amount
      */
-    public RegisterAnswer registerIfUnknown(Payment payment, boolean isAmountFromFile) {
+    public RegistrationResult registerIfUnknown(Payment payment, boolean isAmountFromFile) {
         var claims = new FileClaims(!payment.hasProvidersId(), isAmountFromFile);
-        return RegisterAnswer.catchingRefusal(() -> {
+        return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(
-                        sql -> new RegisterAnswer.Registered(LockedPayment.insert(sql, payment, claims)));
+                        sql -> new RegistrationResult.Registered(LockedPayment.insert(sql, payment, claims)));
             } catch (DuplicateKeyException taken) {
                 Optional<StoredPayment> stored = payments.find(payment.providerRef());
                 requireNoConflict(
@@ -67,20 +67,20 @@ public final class PaymentIntake {
                                 .map(owner ->
                                         payment.withPaymentId(owner.payment().paymentId()))
                                 .orElse(payment));
-                return new RegisterAnswer.AlreadyRegistered(stored.orElseThrow(() -> taken));
+                return new RegistrationResult.AlreadyRegistered(stored.orElseThrow(() -> taken));
             }
         });
     }
 
     /** Stores a payment as its provider shows it, or raises the stored one's amount. Unlike the caller's registration, it changes no id. */
-    RegisterAnswer registerAsShown(Payment payment) {
-        return RegisterAnswer.catchingRefusal(() -> {
+    RegistrationResult registerAsShown(Payment payment) {
+        return RegistrationResult.catchingRejection(() -> {
             try {
-                return transactions.write(sql -> new RegisterAnswer.Registered(insert(sql, payment, null)));
+                return transactions.write(sql -> new RegistrationResult.Registered(insert(sql, payment, null)));
             } catch (DuplicateKeyException taken) {
                 requireNoConflict(payments, payment);
                 return transactions.write(
-                        sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, null)));
+                        sql -> new RegistrationResult.AlreadyRegistered(update(lock(sql, payment), payment, null)));
             }
         });
     }
@@ -94,11 +94,11 @@ public final class PaymentIntake {
      *
      * @param history null if the payment has no earlier refunds
      */
-    public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
-        return RegisterAnswer.catchingRefusal(() -> {
+    public RegistrationResult register(Payment payment, @Nullable DeclaredHistory history) {
+        return RegistrationResult.catchingRejection(() -> {
             try {
-                return writeRefusingHistoryConflicts(
-                        sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
+                return writeRejectingHistoryConflicts(
+                        sql -> new RegistrationResult.Registered(insert(sql, payment, history)));
             } catch (DuplicateKeyException taken) {
                 Payment stored = findUpdatable(payment).orElseThrow(() -> taken).payment();
                 return registerAgain(stored, payment, history);
@@ -106,14 +106,14 @@ public final class PaymentIntake {
         });
     }
 
-    private RegisterAnswer registerAgain(Payment stored, Payment payment, @Nullable DeclaredHistory history) {
+    private RegistrationResult registerAgain(Payment stored, Payment payment, @Nullable DeclaredHistory history) {
         try {
-            return writeRefusingHistoryConflicts(sql -> {
+            return writeRejectingHistoryConflicts(sql -> {
                 LockedPayment locked =
                         LockedPayment.lockExisting(sql, stored.caller().value(), stored.paymentId());
                 addSecondIdIfNew(locked, payment);
                 correctFileClaims(locked, payment);
-                return new RegisterAnswer.AlreadyRegistered(update(locked, payment, history));
+                return new RegistrationResult.AlreadyRegistered(update(locked, payment, history));
             });
         } catch (DuplicateKeyException taken) {
             // A concurrent registration has taken one of the two ids.
@@ -122,7 +122,7 @@ public final class PaymentIntake {
         }
     }
 
-    /** The stored payment that the caller's registration would update; empty if it is new. Throws a {@link RefusedException} for a conflict. */
+    /** The stored payment that the caller's registration would update; empty if it is new. Throws a {@link RejectedException} for a conflict. */
     Optional<StoredPayment> findUpdatable(Payment payment) {
         Optional<StoredPayment> byId = payments.find(payment.caller(), payment.paymentId());
         Optional<StoredPayment> byProviderId = payments.find(payment.providerRef())
@@ -165,15 +165,15 @@ public final class PaymentIntake {
         locked.clearFileClaims();
     }
 
-    private RegisterAnswer writeRefusingHistoryConflicts(Function<DSLContext, RegisterAnswer> work) {
+    private RegistrationResult writeRejectingHistoryConflicts(Function<DSLContext, RegistrationResult> work) {
         try {
             return transactions.write(work);
         } catch (DuplicateKeyException taken) {
             // A concurrent request has stored one of the earlier refunds, or its key, for another payment.
             if (taken.violatesKey("uk_refund_jobs_provider_refund_id")
                     || taken.violatesKey("uk_refund_jobs_caller_operation_key")) {
-                throw new RefusedException(
-                        RefusalCode.HISTORY_INVALID,
+                throw new RejectedException(
+                        RejectionCode.HISTORY_INVALID,
                         "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund; check both");
             }
             throw taken;
@@ -204,7 +204,7 @@ public final class PaymentIntake {
                 || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
     }
 
-    /** Throws a {@link RefusedException} if {@code payment_id} or {@code provider_payment_id} is registered for another payment. */
+    /** Throws a {@link RejectedException} if {@code payment_id} or {@code provider_payment_id} is registered for another payment. */
     public static void requireNoConflict(KnownPayments payments, Payment payment) {
         payments.find(payment.caller(), payment.paymentId())
                 .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
@@ -236,7 +236,7 @@ public final class PaymentIntake {
                 && one.captured().currency().equals(other.captured().currency());
     }
 
-    /** Throws a {@link RefusedException} if another payment has the provider's id. Its message hides other callers' payment ids. */
+    /** Throws a {@link RejectedException} if another payment has the provider's id. Its message hides other callers' payment ids. */
     public static void requireProviderIdNotTaken(KnownPayments payments, Payment payment) {
         payments.find(payment.providerRef()).ifPresent(owner -> {
             if (!owner.payment().caller().equals(payment.caller())) {
@@ -249,18 +249,18 @@ public final class PaymentIntake {
         });
     }
 
-    private static RefusedException providerIdTaken(StoredPayment owner) {
+    private static RejectedException providerIdTaken(StoredPayment owner) {
         return conflict("provider_payment_id is registered already, as payment_id "
                 + Objects.requireNonNullElse(owner.secondId(), owner.payment().paymentId())
                 + "; one payment has one balance: register further captures and ask for refunds under that id");
     }
 
     /** Replaces a wrong registration, with an audit entry. Once a send may have paid, only the captured amount can change. */
-    public RegisterAnswer correct(Payment right) {
-        return RegisterAnswer.catchingRefusal(() -> {
+    public RegistrationResult correct(Payment right) {
+        return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(
-                        sql -> new RegisterAnswer.AlreadyRegistered(correct(lock(sql, right), right)));
+                        sql -> new RegistrationResult.AlreadyRegistered(correct(lock(sql, right), right)));
             } catch (DuplicateKeyException taken) {
                 requireProviderIdNotTaken(payments, right);
                 throw taken;
@@ -295,8 +295,8 @@ public final class PaymentIntake {
         if (onlyAmountChanges
                 && missing > 0
                 && right.captured().minor() < wrong.captured().minor()) {
-            throw new RefusedException(
-                    RefusalCode.AMOUNT_INVALID,
+            throw new RejectedException(
+                    RejectionCode.AMOUNT_INVALID,
                     "captured_minor must cover what has left the payment or is being sent; it is " + missing
                             + " too low");
         }
@@ -319,7 +319,7 @@ public final class PaymentIntake {
     }
 
     /**
-     * Refuses a correction while the payment has an open refund whose request named it by the provider's payment id. For example, order-7
+     * Rejects a correction while the payment has an open refund whose request named it by the provider's payment id. For example, order-7
      * is wrongly registered as pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's
      * customer.
      */
@@ -338,17 +338,17 @@ public final class PaymentIntake {
     private static void requireNothingPaid(PaymentBooks books) {
         if (books.hasSendThatMayHavePaid()) {
             throw conflict("a refund of this payment was sent, so only captured_minor can be corrected; if the provider"
-                    + " has refused it, repeat this correction when it has ended as failed; otherwise register the"
+                    + " has rejected it, repeat this correction when it has ended as failed; otherwise register the"
                     + " right payment under another payment_id");
         }
     }
 
     /**
-     * Refuses a correction that would lose money which only our records know: a bank transfer, a declared refund, or a loss that the caller
+     * Rejects a correction that would lose money which only our records know: a bank transfer, a declared refund, or a loss that the caller
      * reported. The old provider id could be registered again without it, and be refunded twice. And an unsent refund of ours that is
      * recorded as paid by another system would lose that record, and be sent.
      *
-     * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those. The same
+     * <p>It also rejects another provider, account or currency while a refund is open, because the refund's row stores those. The same
      * holds once the provider has taken a send, because a late report about that send must still fit the payment.
      */
     private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
@@ -393,8 +393,8 @@ public final class PaymentIntake {
         LockedPayment locked =
                 LockedPayment.lock(sql, caller, PaymentTables.storedId(sql, caller, payment.paymentId()));
         if (locked == null) {
-            throw new RefusedException(
-                    RefusalCode.PAYMENT_UNKNOWN,
+            throw new RejectedException(
+                    RejectionCode.PAYMENT_UNKNOWN,
                     "payment_id: caller " + payment.caller() + " has no payment " + payment.paymentId()
                             + "; register it first");
         }
@@ -407,7 +407,7 @@ public final class PaymentIntake {
                 + (payment.seller() == null ? "" : " of seller " + payment.seller());
     }
 
-    private static RefusedException conflict(String message) {
-        return new RefusedException(RefusalCode.PAYMENT_CONFLICT, message);
+    private static RejectedException conflict(String message) {
+        return new RejectedException(RejectionCode.PAYMENT_CONFLICT, message);
     }
 }

@@ -4,14 +4,14 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidPaymentRequest.ProviderRef;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * One request shows that this is the payment pi_1, with 45.00 captured and 5.00 refunded, so the preview says 40.00.
  *
  * <p>No payment is registered here, and a registered one changes only by its provider's word, never by a file's. Call every method outside
- * any transaction. A method that refuses throws a {@link RefusedException}. Thread-safe.
+ * any transaction. A method that rejects throws a {@link RejectedException}. Thread-safe.
  */
 public final class PaymentPreviews {
     // Stripe limits each endpoint, and our limit is for a read and a send together. So one endpoint takes half of it.
@@ -42,19 +42,19 @@ public final class PaymentPreviews {
     /**
      * What a provider has answered when asked for a payment by its id.
      *
-     * @param payment null after a refusal, and if the provider finds no payment by its id alone
-     * @param refusal null unless the id is wrong or the provider has not answered
+     * @param payment null after a rejection, and if the provider finds no payment by its id alone
+     * @param rejection null unless the id is wrong or the provider has not answered
      */
-    public record Shown(@Nullable FoundPayment payment, RegisterAnswer.@Nullable Refused refusal) {
+    public record Shown(@Nullable FoundPayment payment, RegistrationResult.@Nullable Rejected rejection) {
         public static final Shown NOTHING = new Shown(null, null);
 
         private boolean isUnanswered() {
-            return refusal != null && refusal.code() == RefusalCode.PROVIDER_UNAVAILABLE;
+            return rejection != null && rejection.code() == RejectionCode.PROVIDER_UNAVAILABLE;
         }
 
-        private @Nullable FoundPayment paymentOrRefuse() {
-            if (refusal != null) {
-                throw new RefusedException(refusal.code(), refusal.message());
+        private @Nullable FoundPayment paymentOrReject() {
+            if (rejection != null) {
+                throw new RejectedException(rejection.code(), rejection.message());
             }
             return payment;
         }
@@ -72,7 +72,7 @@ public final class PaymentPreviews {
     private final Registrations registrations;
     private final Executor requests;
 
-    /** {@code requests} runs each request to a provider, so its threads decide how many can wait for their replies at once. */
+    /** {@code requests} runs each request to a provider, so its threads decide how many can wait for their responses at once. */
     public PaymentPreviews(Registrations registrations, Executor requests) {
         this.registrations = registrations;
         this.requests = requests;
@@ -128,8 +128,8 @@ public final class PaymentPreviews {
     private Shown find(ProviderRef ref) {
         try {
             return new Shown(registrations.findAtProvider(ref, SHARE_OF_RATE_LIMIT), null);
-        } catch (RefusedException refused) {
-            return new Shown(null, refused.toAnswer());
+        } catch (RejectedException rejected) {
+            return new Shown(null, rejected.toAnswer());
         }
     }
 
@@ -138,7 +138,7 @@ public final class PaymentPreviews {
      * register. The request must have no {@code earlierRefunds}.
      */
     public Payment resolve(ValidPaymentRequest request, Shown shown, KnownPayments known) {
-        FoundPayment found = shown.paymentOrRefuse();
+        FoundPayment found = shown.paymentOrReject();
         StoredPayment stored =
                 registrations.findStored(known, request, request.providerRef().providerPaymentId(), true);
         if (stored != null && registrations.addsNothingToStored(request, stored.payment())) {
@@ -151,8 +151,8 @@ public final class PaymentPreviews {
                 .map(StoredPayment::payment)
                 .orElse(payment);
         if (registered.captured().minor() < payment.captured().minor() && found == null) {
-            throw new RefusedException(
-                    RefusalCode.PAYMENT_CONFLICT,
+            throw new RejectedException(
+                    RejectionCode.PAYMENT_CONFLICT,
                     "captured: the payment has " + registered.captured()
                             + ", and a file cannot change that; correct the line, or the payment's registration");
         }
@@ -162,10 +162,10 @@ public final class PaymentPreviews {
     /**
      * What has left an unregistered payment. Zero if its provider cannot say. Stores nothing.
      *
-     * @param mustBeExact whether to refuse a payment whose refunds do not add up, because a line asks for all that is left
+     * @param mustBeExact whether to reject a payment whose refunds do not add up, because a line asks for all that is left
      */
     public Refunded refunded(Payment payment, Shown shown, boolean mustBeExact) {
-        FoundPayment found = shown.paymentOrRefuse();
+        FoundPayment found = shown.paymentOrReject();
         if (found != null && found.refundedMinor() != null) {
             return new Refunded(found.refundedMinor(), false, 0);
         }
@@ -175,18 +175,18 @@ public final class PaymentPreviews {
             return new Refunded(0, false, 0);
         }
         ProviderGateway.PaymentResult result =
-                registrations.fetchOrRefuse(payment, List.of()).result();
+                registrations.fetchOrReject(payment, List.of()).result();
         var read = (PaymentRead.Described) result.read();
         if (read.capture() == Capture.ENDED) {
-            throw Registrations.refusalOfUnpaidPayment();
+            throw Registrations.rejectionOfUnpaidPayment();
         }
         Money captured = payment.captured();
         if (!Registrations.isAtLeast(read.captured(), captured)) {
             throw captureDiffers(read.captured(), captured);
         }
         if (mustBeExact && read.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
-            throw new RefusedException(
-                    RefusalCode.AMOUNT_INVALID,
+            throw new RejectedException(
+                    RejectionCode.AMOUNT_INVALID,
                     "amount: " + provider + " does not show how much is left; give the amount");
         }
         List<ReportedRefund> listed = result.refunds().stream()
@@ -213,10 +213,10 @@ public final class PaymentPreviews {
      * Stores what the provider shows of a registered payment and our records lack: a further capture, refunds and disputes.
      */
     public CaughtUp catchUp(StoredPayment stored, Shown shown) {
-        FoundPayment found = shown.paymentOrRefuse();
+        FoundPayment found = shown.paymentOrReject();
         // A lower total than ours matters too: a refund that has failed unreported must not settle a line.
         boolean totalIsOurs =
-                found != null && Objects.equals(found.refundedMinor(), stored.refundedMinor() + stored.outsideMinor());
+                found != null && Objects.equals(found.refundedMinor(), stored.refundedMinor() + stored.externalMinor());
         return registrations.catchUp(stored.payment(), found, !totalIsOurs);
     }
 
@@ -225,9 +225,11 @@ public final class PaymentPreviews {
         return registrations.mayHaveUnlistedReturn(stored, caughtUp);
     }
 
-    private static RefusedException captureDiffers(Money shown, Money stated) {
-        return new RefusedException(
-                shown.currency().equals(stated.currency()) ? RefusalCode.AMOUNT_INVALID : RefusalCode.CURRENCY_MISMATCH,
+    private static RejectedException captureDiffers(Money shown, Money stated) {
+        return new RejectedException(
+                shown.currency().equals(stated.currency())
+                        ? RejectionCode.AMOUNT_INVALID
+                        : RejectionCode.CURRENCY_MISMATCH,
                 "captured: the provider has captured " + shown + ", not " + stated);
     }
 }

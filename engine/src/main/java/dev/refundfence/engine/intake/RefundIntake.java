@@ -31,15 +31,15 @@ import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.AcceptAnswer.Accepted;
-import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
-import dev.refundfence.refund.AcceptAnswer.Conflict;
-import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.IntakeResult.Accepted;
+import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
+import dev.refundfence.refund.IntakeResult.Conflict;
+import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -111,11 +111,11 @@ public final class RefundIntake {
 
     /**
      * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refund of a disputed payment is accepted and held.
-     * A refusal for too little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
-     * approval or the provider's confirmation. So is a refusal for another balance than the seen one. A request for all that is left gets its
+     * A rejection for too little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
+     * approval or the provider's confirmation. So is a rejection for another balance than the seen one. A request for all that is left gets its
      * amount from our records; {@link RefundRequests} asks the provider first. Idempotent, also after a {@link CommitUnknownException}.
      */
-    public AcceptAnswer accept(ValidRefundRequest request) {
+    public IntakeResult accept(ValidRefundRequest request) {
         return accept(request, Requester.SHOP);
     }
 
@@ -123,18 +123,18 @@ public final class RefundIntake {
      * As {@link #accept(ValidRefundRequest)}, for the shop or an operator. A second operator must approve an operator's request, unless it
      * is within the {@link AloneLimits}.
      */
-    public AcceptAnswer accept(ValidRefundRequest request, Requester requester) {
+    public IntakeResult accept(ValidRefundRequest request, Requester requester) {
         return logAnswer(request, storeOrReplay(request, requester));
     }
 
-    /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
-    public AcceptAnswer refuse(ValidRefundRequest request, Refused refusal) {
-        AcceptAnswer answer = transactions.read(sql -> {
-            AcceptAnswer stored = replayIfStored(sql, request);
+    /** Rejects a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
+    public IntakeResult reject(ValidRefundRequest request, Rejected rejection) {
+        IntakeResult answer = transactions.read(sql -> {
+            IntakeResult stored = replayIfStored(sql, request);
             // A key conflict is not reported: the stored refund may be the same request, with the payment under another
             // id.
             if (stored == null || stored instanceof Conflict) {
-                return refusal;
+                return rejection;
             }
             return namesAnotherSeller(sql, request)
                     ? RejectionMessages.conflict(
@@ -159,13 +159,13 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer logAnswer(ValidRefundRequest request, AcceptAnswer answer) {
+    private IntakeResult logAnswer(ValidRefundRequest request, IntakeResult answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn("operation_key_conflict: refund {} is rejected: {}", request.key(), conflict.message());
         }
-        if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
-            LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
+        if (answer instanceof Rejected rejected && rejected.code() == RejectionCode.DAILY_LIMIT_EXCEEDED) {
+            LOG.warn("daily_limit_exceeded: refund {} of {} is rejected", request.key(), request.amount());
         }
 
         transactions.report(new MetricEvent.RefundRequested(answer));
@@ -174,7 +174,7 @@ public final class RefundIntake {
 
     /**
      * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat, is for
-     * all that is left, does not fit the balance or is refused, or if {@code alongside} violates a unique key, it stores nothing and
+     * all that is left, does not fit the balance or is rejected, or if {@code alongside} violates a unique key, it stores nothing and
      * returns null; call {@link RefundRequests#accept} then.
      */
     public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
@@ -187,10 +187,10 @@ public final class RefundIntake {
                 alongside.accept(sql);
                 LockedPayment payment = lockPayment(sql, request);
                 // The provider may know of a further capture, so it is asked before the balance decides anything.
-                if (payment == null || balanceRefusal(payment, request) != null) {
+                if (payment == null || balanceRejection(payment, request) != null) {
                     return TransactionResult.rollBack(Optional.<Accepted>empty());
                 }
-                AcceptAnswer stored =
+                IntakeResult stored =
                         store(sql, payment, request, Requester.SHOP).value();
                 return stored instanceof Accepted accepted
                         ? TransactionResult.commit(Optional.of(accepted))
@@ -204,16 +204,16 @@ public final class RefundIntake {
     }
 
     /**
-     * Accepts a request that was previewed ({@link #previewRefusal}), in the given transaction. Its amount is fixed, even if it asked for
-     * all that is left. A refusal is not stored, so that a corrected request can use the same key. After a refusal for the daily limit, the
+     * Accepts a request that was previewed ({@link #previewRejection}), in the given transaction. Its amount is fixed, even if it asked for
+     * all that is left. A rejection is not stored, so that a corrected request can use the same key. After a rejection for the daily limit, the
      * transaction must be rolled back. Throws a {@link DuplicateKeyException} if a refund of another payment takes the key meanwhile.
      *
      * @param seenMinor the external money that the requester has seen in the preview, in minor units
      */
-    public AcceptAnswer acceptPreviewed(
+    public IntakeResult acceptPreviewed(
             DSLContext sql, ValidRefundRequest request, Requester requester, long seenMinor) {
         LockedPayment payment = lockPayment(sql, request);
-        AcceptAnswer answer = Objects.requireNonNullElseGet(
+        IntakeResult answer = Objects.requireNonNullElseGet(
                 replayIfStored(sql, request),
                 () -> payment == null
                         ? RejectionMessages.unknownPayment(sql, request)
@@ -222,13 +222,13 @@ public final class RefundIntake {
         return answer;
     }
 
-    private AcceptAnswer storePreviewed(
+    private IntakeResult storePreviewed(
             LockedPayment payment, ValidRefundRequest request, Requester requester, long seenMinor) {
         boolean isAlreadySent = findAlreadySentMinor(payment.sql, payment.row(), request.key()) != null;
-        Refused refusal =
-                findPreviewRefusal(request, payment.row(), 0, isAlreadySent ? null : balanceRefusal(payment, request));
-        if (refusal != null) {
-            return refusal;
+        Rejected rejection = findPreviewRejection(
+                request, payment.row(), 0, isAlreadySent ? null : balanceRejection(payment, request));
+        if (rejection != null) {
+            return rejection;
         }
         RefundJobsRecord row = newRow(request, payment, requester);
         if (!OperationKeys.tryToTake(payment.sql, request.key())) {
@@ -239,32 +239,32 @@ public final class RefundIntake {
     }
 
     /**
-     * Why {@link #acceptPreviewed} would now refuse a new request; null if it would not. Locks and stores nothing.
+     * Why {@link #acceptPreviewed} would now reject a new request; null if it would not. Locks and stores nothing.
      *
      * @param payment need not be registered yet
      * @param earlierMinor the sum of the requester's earlier requests for the same payment that are not stored yet
      */
-    public @Nullable Refused previewRefusal(ValidRefundRequest request, PaymentsRecord payment, long earlierMinor) {
-        RefusalCode unfit = balanceRefusal(
+    public @Nullable Rejected previewRejection(ValidRefundRequest request, PaymentsRecord payment, long earlierMinor) {
+        RejectionCode unfit = balanceRejection(
                 payment,
                 earlierMinor + request.amount().minor(),
                 () -> transactions.read(
                         sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
         boolean fits =
                 unfit == null || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null);
-        return findPreviewRefusal(request, payment, earlierMinor, fits ? null : unfit);
+        return findPreviewRejection(request, payment, earlierMinor, fits ? null : unfit);
     }
 
     /** {@code unfit}: why the payment's balance does not allow the request; null if it does. */
-    private @Nullable Refused findPreviewRefusal(
-            ValidRefundRequest request, PaymentsRecord payment, long earlierMinor, @Nullable RefusalCode unfit) {
-        Refused invalid = RequestValidation.firstError(request, payment, contracts.apply(payment.getProvider()));
+    private @Nullable Rejected findPreviewRejection(
+            ValidRefundRequest request, PaymentsRecord payment, long earlierMinor, @Nullable RejectionCode unfit) {
+        Rejected invalid = RequestValidation.firstError(request, payment, contracts.apply(payment.getProvider()));
         if (invalid != null) {
             return invalid;
         }
         return unfit == null
-                ? limits.refuseIfAloneOverLimit(request)
-                : refusalWithAmountLeft(unfit, payment, earlierMinor);
+                ? limits.rejectIfAloneOverLimit(request)
+                : rejectionWithAmountLeft(unfit, payment, earlierMinor);
     }
 
     /** {@link AllThatIsLeft} of the payment, in minor units. The payment need not be registered yet, unless it is disputed. */
@@ -288,37 +288,37 @@ public final class RefundIntake {
     }
 
     /** Rejects a line of a file. The payment's earlier lines count as refunded. */
-    private static Refused refusalWithAmountLeft(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
+    private static Rejected rejectionWithAmountLeft(RejectionCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
-            case BALANCE_UNDECIDED ->
+            case BALANCE_RESERVED ->
                 "amount: only " + left
                         + " is left for now, because another refund awaits an approval or a review, or is reported"
                         + " and not confirmed; upload the line again when that is decided";
             default -> "amount: only " + left + " is left of the payment; lower the amount, or delete the line";
         };
-        return new Refused(code, message);
+        return new Rejected(code, message);
     }
 
-    /** Returns the stored answer if this exact request is stored; otherwise logs and returns {@code refusal}. Stores nothing. */
-    public AcceptAnswer refuseUnlessStored(ValidRefundRequest request, Refused refusal) {
-        AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
+    /** Returns the stored answer if this exact request is stored; otherwise logs and returns {@code rejection}. Stores nothing. */
+    public IntakeResult rejectUnlessStored(ValidRefundRequest request, Rejected rejection) {
+        IntakeResult stored = transactions.read(sql -> replayIfStored(sql, request));
         if (stored != null && !(stored instanceof Conflict)) {
             return stored;
         }
-        LOG.warn("{}: refund {} of {} is refused", refusal.code().word(), request.key(), request.amount());
-        transactions.report(new MetricEvent.RefundRequested(refusal));
-        return refusal;
+        LOG.warn("{}: refund {} of {} is rejected", rejection.code().word(), request.key(), request.amount());
+        transactions.report(new MetricEvent.RefundRequested(rejection));
+        return rejection;
     }
 
     /** What {@link #accept(ValidRefundRequest, Requester)} would answer now to an operator's request. Leaves no row, log line or metric. */
-    public AcceptAnswer preview(ValidRefundRequest asked, String operator) {
+    public IntakeResult preview(ValidRefundRequest asked, String operator) {
         // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
             ValidRefundRequest request = withStoredPaymentId(sql, asked);
             LockedPayment payment = lockPayment(sql, request);
-            AcceptAnswer stored = replayIfStored(sql, request);
+            IntakeResult stored = replayIfStored(sql, request);
             return stored != null
                     ? stored
                     : store(sql, payment, request, new Requester.Operator(operator))
@@ -337,12 +337,12 @@ public final class RefundIntake {
         return LockedPayment.lock(sql, request.key().caller().value(), request.paymentId());
     }
 
-    private AcceptAnswer storeOrReplay(ValidRefundRequest request, Requester requester) {
+    private IntakeResult storeOrReplay(ValidRefundRequest request, Requester requester) {
         try {
             return transactions.run(sql -> store(sql, lockPayment(sql, request), request, requester));
         } catch (DuplicateKeyException taken) {
             // The key belongs to a declared earlier refund, or two late requests have raced for one tombstone.
-            AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
+            IntakeResult answer = transactions.read(sql -> replayIfStored(sql, request));
             if (answer == null) {
                 throw taken;
             }
@@ -361,27 +361,27 @@ public final class RefundIntake {
     }
 
     /** Why the payment's balance does not allow the request; null if it does not. */
-    private static @Nullable RefusalCode balanceRefusal(LockedPayment payment, ValidRefundRequest request) {
+    private static @Nullable RejectionCode balanceRejection(LockedPayment payment, ValidRefundRequest request) {
         return request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor())
-                ? RefusalCode.BALANCE_CHANGED
-                : balanceRefusal(
+                ? RejectionCode.BALANCE_CHANGED
+                : balanceRejection(
                         payment.row(),
                         request.amount().minor(),
                         () -> provisionalDeductions(payment.sql, payment.row(), payment.books()));
     }
 
     /**
-     * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
+     * Why the payment cannot take the amount; null if it can. A rejection is final only if the amount would not fit even without the
      * provisional deductions.
      */
-    private static @Nullable RefusalCode balanceRefusal(
+    private static @Nullable RejectionCode balanceRejection(
             PaymentsRecord row, long amountMinor, Supplier<ProvisionalDeductions> deductions) {
         if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
             return null;
         }
         ProvisionalDeductions provisional = deductions.get();
         long taken =
-                row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor() + row.getUnrefundableMinor();
+                row.getReservedMinor() + row.getRefundedMinor() + row.getExternalMinor() + row.getUnrefundableMinor();
         long missing = taken - provisional.outflowsMinor() + amountMinor - row.getCapturedMinor();
         // Example: the bank has taken all 100.00 for an open dispute. A refund of 30.00 is accepted and held, because
         // a win brings the 100.00 back. The check before its send still stops a refund that does not fit.
@@ -389,8 +389,8 @@ public final class RefundIntake {
             return null;
         }
         return missing <= provisional.awaitingDecisionMinor()
-                ? RefusalCode.BALANCE_UNDECIDED
-                : RefusalCode.EXCEEDS_REFUNDABLE;
+                ? RejectionCode.BALANCE_RESERVED
+                : RejectionCode.EXCEEDS_REFUNDABLE;
     }
 
     /** What lowers the balance and may be freed again. {@code outflowsMinor}: unconfirmed reports, and chargebacks of open disputes. */
@@ -420,95 +420,96 @@ public final class RefundIntake {
                         sql, payment, contract.key().keyOf(key));
     }
 
-    /** A request with its amount, and why the payment's balance does not allow it; {@code refusal} is null if it does. */
+    /** A request with its amount, and why the payment's balance does not allow it; {@code rejection} is null if it does. */
     private record Sized(
-            ValidRefundRequest request, @Nullable RefusalCode refusal) {}
+            ValidRefundRequest request, @Nullable RejectionCode rejection) {}
 
     private static Sized checkBalance(
             LockedPayment payment, ValidRefundRequest request, @Nullable Long alreadySentMinor) {
         if (alreadySentMinor != null) {
             return new Sized(request.all() ? request.asAll(alreadySentMinor) : request, null);
         }
-        return request.all() ? resolveAll(payment, request) : new Sized(request, balanceRefusal(payment, request));
+        return request.all() ? resolveAll(payment, request) : new Sized(request, balanceRejection(payment, request));
     }
 
-    /** Works out the amount of a request for all that is left. A refused one gets the seen or the captured amount, for its record. */
+    /** Works out the amount of a request for all that is left. A rejected one gets the seen or the captured amount, for its record. */
     private static Sized resolveAll(LockedPayment payment, ValidRefundRequest request) {
         PaymentsRecord row = payment.row();
         long captured = row.getCapturedMinor();
         if (request.hasSeenOtherBalanceThan(StoredPayment.of(row).refundableMinor())) {
             long seen = Objects.requireNonNull(request.seenRefundableMinor());
-            return new Sized(request.asAll(seen > 0 && seen < captured ? seen : captured), RefusalCode.BALANCE_CHANGED);
+            return new Sized(
+                    request.asAll(seen > 0 && seen < captured ? seen : captured), RejectionCode.BALANCE_CHANGED);
         }
 
         PaymentBooks books = payment.books();
         if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row))) {
-            return new Sized(request.asAll(captured), RefusalCode.BALANCE_UNDECIDED);
+            return new Sized(request.asAll(captured), RejectionCode.BALANCE_RESERVED);
         }
         long left = allThatIsLeft(payment.sql, row, books);
         return left == 0
-                ? new Sized(request.asAll(captured), RefusalCode.EXCEEDS_REFUNDABLE)
+                ? new Sized(request.asAll(captured), RejectionCode.EXCEEDS_REFUNDABLE)
                 : new Sized(request.asAll(left), null);
     }
 
     /**
-     * Validates and stores one request. A result that says "roll back" has written nothing, unless it is a refusal for the daily limit.
+     * Validates and stores one request. A result that says "roll back" has written nothing, unless it is a rejection for the daily limit.
      *
      * @param payment null if it is not registered
      */
-    private TransactionResult<AcceptAnswer> store(
+    private TransactionResult<IntakeResult> store(
             DSLContext sql, @Nullable LockedPayment payment, ValidRefundRequest asked, Requester requester) {
         if (payment == null) {
-            return refuseWithoutStoring(sql, asked, RejectionMessages.unknownPayment(sql, asked));
+            return rejectWithoutStoring(sql, asked, RejectionMessages.unknownPayment(sql, asked));
         }
 
         Long alreadySentMinor = findAlreadySentMinor(sql, payment.row(), asked.key());
         Sized sized = checkBalance(payment, asked, alreadySentMinor);
         ValidRefundRequest request = sized.request();
-        Refused unstored = findRefusalThatLeavesKeyFree(payment, sized);
+        Rejected unstored = findRejectionThatLeavesKeyFree(payment, sized);
         if (unstored != null) {
-            return refuseWithoutStoring(sql, request, unstored);
+            return rejectWithoutStoring(sql, request, unstored);
         }
 
         RefundJobsRecord row = newRow(request, payment, requester);
         if (!OperationKeys.tryToTake(sql, request.key())) {
             return answerForTakenKey(payment, row, request);
         }
-        if (sized.refusal() != null) {
-            return storeRefusal(payment, row, requester, sized.refusal());
+        if (sized.rejection() != null) {
+            return storeRejection(payment, row, requester, sized.rejection());
         }
 
         row.setSeenMinor(seenMinor(payment, request, requester));
         return storeAccepted(payment, row, request, requester, alreadySentMinor != null);
     }
 
-    private @Nullable Refused findRefusalThatLeavesKeyFree(LockedPayment payment, Sized sized) {
+    private @Nullable Rejected findRejectionThatLeavesKeyFree(LockedPayment payment, Sized sized) {
         PaymentsRecord row = payment.row();
-        Refused invalid = RequestValidation.firstError(sized.request(), row, contracts.apply(row.getProvider()));
-        RefusalCode refusal = sized.refusal();
+        Rejected invalid = RequestValidation.firstError(sized.request(), row, contracts.apply(row.getProvider()));
+        RejectionCode rejection = sized.rejection();
         if (invalid != null) {
             return invalid;
         }
-        if (refusal == null) {
-            return limits.refuseIfAloneOverLimit(sized.request());
+        if (rejection == null) {
+            return limits.rejectIfAloneOverLimit(sized.request());
         }
 
-        return refusal.isStoredAsFailedRefund()
+        return rejection.isStoredAsFailedRefund()
                 ? null
                 : RejectionMessages.balanceUndecided(
                         sized.request(), StoredPayment.of(row).refundableMinor());
     }
 
-    /** If the key is stored already, returns that refund's answer or the key conflict instead of the refusal. */
-    private static TransactionResult<AcceptAnswer> refuseWithoutStoring(
-            DSLContext sql, ValidRefundRequest request, Refused refusal) {
-        return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
+    /** If the key is stored already, returns that refund's answer or the key conflict instead of the rejection. */
+    private static TransactionResult<IntakeResult> rejectWithoutStoring(
+            DSLContext sql, ValidRefundRequest request, Rejected rejection) {
+        return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), rejection));
     }
 
     /** The request repeats a stored one, or its cancel has arrived first. It is then stored as cancelled. */
-    private static TransactionResult<AcceptAnswer> answerForTakenKey(
+    private static TransactionResult<IntakeResult> answerForTakenKey(
             LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request) {
-        AcceptAnswer repeat = replayIfStored(payment.sql, request);
+        IntakeResult repeat = replayIfStored(payment.sql, request);
         if (repeat != null) {
             return TransactionResult.rollBack(repeat);
         }
@@ -520,15 +521,15 @@ public final class RefundIntake {
         return TransactionResult.commit(new AlreadyAccepted(refund.status()));
     }
 
-    private static TransactionResult<AcceptAnswer> storeRefusal(
-            LockedPayment payment, RefundJobsRecord row, Requester requester, RefusalCode refusal) {
+    private static TransactionResult<IntakeResult> storeRejection(
+            LockedPayment payment, RefundJobsRecord row, Requester requester, RejectionCode rejection) {
         if (requester instanceof Requester.Operator(String name)) {
-            audit(payment, row, name, OperatorActions.Kind.REQUEST_REFUND, "refused: " + refusal.word());
+            audit(payment, row, name, OperatorActions.Kind.REQUEST_REFUND, "rejected: " + rejection.word());
         }
-        row.setFailureCode(refusal.word());
-        Transitions.insert(payment, row, TransitionCause.REFUSED);
+        row.setFailureCode(rejection.word());
+        Transitions.insert(payment, row, TransitionCause.REJECTED);
         return TransactionResult.commit(
-                refusal == RefusalCode.BALANCE_CHANGED
+                rejection == RejectionCode.BALANCE_CHANGED
                         ? RejectionMessages.balanceChanged(payment)
                         : RejectionMessages.exceedsRefundable(
                                 row, StoredPayment.of(payment.row()).refundableMinor()));
@@ -551,7 +552,7 @@ public final class RefundIntake {
                 : 0;
     }
 
-    private TransactionResult<AcceptAnswer> storeAccepted(
+    private TransactionResult<IntakeResult> storeAccepted(
             LockedPayment payment,
             RefundJobsRecord row,
             ValidRefundRequest request,
@@ -587,7 +588,7 @@ public final class RefundIntake {
 
         // An operator's request is added to the daily total only when it may be sent, so that requests which nobody
         // approves cannot use up a caller's daily limit.
-        Refused overLimit = requester instanceof Requester.Operator && approval == Approval.AWAITED
+        Rejected overLimit = requester instanceof Requester.Operator && approval == Approval.AWAITED
                 ? null
                 : limits.tryAddToDailyTotal(payment.sql, request, row.getCreatedAt());
         return overLimit == null
@@ -665,7 +666,8 @@ public final class RefundIntake {
         if (admissions == null || payment.getReservedMinor() > 0) {
             return;
         }
-        Permits permits = admissions.tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
+        Permits permits =
+                admissions.tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getExternalMinor() > 0);
         if (permits != null) {
             Transactions.afterCommit(sql, () -> startWorkflow.accept(Jobs.workflowRequest(row)));
             // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
@@ -720,7 +722,7 @@ public final class RefundIntake {
         return row;
     }
 
-    private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, ValidRefundRequest request) {
+    private static @Nullable IntakeResult replayIfStored(DSLContext sql, ValidRefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
         if (stored == null) {
             return null;
@@ -740,15 +742,15 @@ public final class RefundIntake {
         return isSameMoney && SentFields.areSame(stored, request.extras());
     }
 
-    private static AcceptAnswer answerForStoredKey(
+    private static IntakeResult answerForStoredKey(
             DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
         if (!isRepeatOf(stored, request)) {
             return RejectionMessages.conflict(stored, request);
         }
-        if (!stored.getRefused()) {
+        if (!stored.getRejected()) {
             return new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
         }
-        if (RefusalCode.of(stored.getFailureCode()) == RefusalCode.BALANCE_CHANGED) {
+        if (RejectionCode.of(stored.getFailureCode()) == RejectionCode.BALANCE_CHANGED) {
             return RejectionMessages.balanceChangedEarlier();
         }
         long leftMinor = sql.select(Transitions.refundableMinorAtRejection())

@@ -4,8 +4,8 @@ import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -27,28 +27,28 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
 
     /**
      * Like {@link RefundIntake#accept(ValidRefundRequest, Requester)}, but first registers the payment if the request carries one. That
-     * payment stays registered even if the refund is refused. If the payment is already stored under another payment id, the refund refers
+     * payment stays registered even if the refund is rejected. If the payment is already stored under another payment id, the refund refers
      * to that id: see {@link Registrations#findOrRegister}.
      */
-    public AcceptAnswer accept(ValidRefundRequest request, Requester requester) {
+    public IntakeResult accept(ValidRefundRequest request, Requester requester) {
         if (request.payment() == null) {
             return acceptForRegisteredPayment(request, requester);
         }
         return switch (registrations.findOrRegister(
                 request.payment(), request.key().operationKey())) {
-            case RegisterAnswer.Registered(StoredPayment stored) ->
+            case RegistrationResult.Registered(StoredPayment stored) ->
                 acceptForRegisteredPayment(
                         request.withPaymentId(stored.payment().paymentId()), requester);
-            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
+            case RegistrationResult.AlreadyRegistered(StoredPayment stored) ->
                 acceptForRegisteredPayment(
                         request.withPaymentId(stored.payment().paymentId()), requester);
-            case RegisterAnswer.Refused(RefusalCode code, String message) ->
-                intake.refuse(request, new AcceptAnswer.Refused(code, "payment: " + message));
+            case RegistrationResult.Rejected(RejectionCode code, String message) ->
+                intake.reject(request, new IntakeResult.Rejected(code, "payment: " + message));
         };
     }
 
-    private AcceptAnswer acceptForRegisteredPayment(ValidRefundRequest asked, Requester requester) {
-        AcceptAnswer.Accepted accepted =
+    private IntakeResult acceptForRegisteredPayment(ValidRefundRequest asked, Requester requester) {
+        IntakeResult.Accepted accepted =
                 requester instanceof Requester.Shop ? intake.tryToAccept(asked, sql -> {}) : null;
         if (accepted != null) {
             return accepted;
@@ -58,20 +58,20 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         // The request may name the payment by its second id.
         ValidRefundRequest request =
                 stored == null ? asked : asked.withPaymentId(stored.payment().paymentId());
-        // Another balance than the seen one is refused for good even while the provider is down. Otherwise the
+        // Another balance than the seen one is rejected for good even while the provider is down. Otherwise the
         // request would be repeated until the first refund is cancelled, and then be paid.
-        AcceptAnswer.Refused deferral = stored == null ? null : askProviderIfNeeded(request, stored);
+        IntakeResult.Rejected deferral = stored == null ? null : askProviderIfNeeded(request, stored);
         if (stored != null && deferral != null && !request.hasSeenOtherBalanceThan(stored.refundableMinor())) {
-            return intake.refuse(request, deferral);
+            return intake.reject(request, deferral);
         }
         return intake.accept(request, requester);
     }
 
     /**
      * Brings the payment up to date before a new key gets a final answer that depends on the balance. For example, 40.00 were registered,
-     * and 100.00 are captured by now. Returns a refusal that leaves the key free if the balance is not known yet, and otherwise null.
+     * and 100.00 are captured by now. Returns a rejection that leaves the key free if the balance is not known yet, and otherwise null.
      */
-    private AcceptAnswer.@Nullable Refused askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
+    private IntakeResult.@Nullable Rejected askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
         boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
         boolean needsCapture = request.amount().minor() > stored.refundableMinor()
                 && registrations.showsCapturesAndRefunds(stored.payment());
@@ -83,15 +83,16 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
             // The refunds are read too, because one of them may be this request, sent before a restore.
             CaughtUp caughtUp = registrations.catchUp(stored.payment(), found, true);
             return request.all() && registrations.mayHaveUnlistedReturn(stored, caughtUp)
-                    ? new AcceptAnswer.Refused(
-                            RefusalCode.BALANCE_UNDECIDED,
+                    ? new IntakeResult.Rejected(
+                            RejectionCode.BALANCE_RESERVED,
                             "all: what is left of the payment is not known yet, because another refund may have come back;"
                                     + " nothing was stored: ask again later with the same key")
                     : null;
-        } catch (RegisterAnswer.RefusedException refused) {
-            return refused.isUnanswered()
-                    ? new AcceptAnswer.Refused(
-                            RefusalCode.PROVIDER_UNAVAILABLE, refused.toAnswer().message())
+        } catch (RegistrationResult.RejectedException rejected) {
+            return rejected.isUnanswered()
+                    ? new IntakeResult.Rejected(
+                            RejectionCode.PROVIDER_UNAVAILABLE,
+                            rejected.toAnswer().message())
                     : null;
         }
     }

@@ -17,7 +17,7 @@ import dev.refundfence.engine.dispatch.PaymentReadQuota;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
@@ -26,7 +26,7 @@ import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
@@ -84,8 +84,8 @@ public final class Registrations {
     }
 
     /** Registers the payment under the request's id. If it is already registered, updates it: see {@link PaymentIntake#register}. */
-    public RegisterAnswer register(ValidPaymentRequest request) {
-        return RegisterAnswer.catchingRefusal(() -> register(request, false, null));
+    public RegistrationResult register(ValidPaymentRequest request) {
+        return RegistrationResult.catchingRejection(() -> register(request, false, null));
     }
 
     /**
@@ -95,11 +95,11 @@ public final class Registrations {
      *
      * @param requestKey the key of the refund request that carries the payment
      */
-    public RegisterAnswer findOrRegister(ValidPaymentRequest request, OperationKey requestKey) {
-        return RegisterAnswer.catchingRefusal(() -> register(request, true, requestKey));
+    public RegistrationResult findOrRegister(ValidPaymentRequest request, OperationKey requestKey) {
+        return RegistrationResult.catchingRejection(() -> register(request, true, requestKey));
     }
 
-    private RegisterAnswer register(
+    private RegistrationResult register(
             ValidPaymentRequest request, boolean matchByProviderId, @Nullable OperationKey requestKey) {
         StoredPayment stored =
                 findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
@@ -109,7 +109,7 @@ public final class Registrations {
                 && (matchByProviderId || request.captured() != null)
                 && !isCallersFirstRegistration(request, stored)
                 && addsNothingToStored(request, stored.payment())) {
-            return new RegisterAnswer.AlreadyRegistered(stored);
+            return new RegistrationResult.AlreadyRegistered(stored);
         }
         FoundPayment found = findIfNeeded(request);
         Payment payment = hasCallerChosenId(request)
@@ -126,7 +126,7 @@ public final class Registrations {
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
-        // Check for a conflict first, so that no other refusal reveals details of another caller's payment.
+        // Check for a conflict first, so that no other rejection reveals details of another caller's payment.
         intake.findUpdatable(payment);
         requireAmountCaptured(request, payment);
         return request.earlierRefunds().isEmpty()
@@ -141,7 +141,7 @@ public final class Registrations {
     }
 
     /**
-     * Refuses a payment that the provider does not show in its seller's account. If the provider is busy or does not answer, the payment
+     * Rejects a payment that the provider does not show in its seller's account. If the provider is busy or does not answer, the payment
      * passes, so that an outage stops no registration. The read before each send then stops a wrong seller's refund.
      */
     private void requireSellerOwns(Payment payment) {
@@ -153,9 +153,9 @@ public final class Registrations {
         var ref = new ValidPaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId(), seller);
         try {
             withinReadQuota(at.provider(), 1, () -> Optional.ofNullable(findEvenIfUnpaid(ref, SHARE_OF_RATE_LIMIT)));
-        } catch (RefusedException refused) {
-            if (refused.toAnswer().code() != RefusalCode.PROVIDER_UNAVAILABLE) {
-                throw refused;
+        } catch (RejectedException rejected) {
+            if (rejected.toAnswer().code() != RejectionCode.PROVIDER_UNAVAILABLE) {
+                throw rejected;
             }
         }
     }
@@ -224,14 +224,14 @@ public final class Registrations {
         Money given = request.captured();
         if (given != null && !isAtLeast(shown.captured(), given)) {
             boolean currencyDiffers = !given.currency().equals(shown.captured().currency());
-            throw new RefusedException(
-                    currencyDiffers ? RefusalCode.CURRENCY_MISMATCH : RefusalCode.AMOUNT_INVALID,
+            throw new RejectedException(
+                    currencyDiffers ? RejectionCode.CURRENCY_MISMATCH : RejectionCode.AMOUNT_INVALID,
                     (currencyDiffers ? "currency" : "captured_minor") + ": the provider has captured "
                             + shown.captured() + ", not " + given);
         }
     }
 
-    private RegisterAnswer registerWithEarlierRefunds(
+    private RegistrationResult registerWithEarlierRefunds(
             Payment payment, List<EarlierRefund> refunds, @Nullable OperationKey requestKey) {
         ProviderContract contract =
                 providers.get(payment.providerRef().provider()).contract();
@@ -241,12 +241,12 @@ public final class Registrations {
         List<String> ids = refunds.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
                 .toList();
-        PaymentReader.Fetched fetched = fetchOrRefuse(payment, ids);
+        PaymentReader.Fetched fetched = fetchOrReject(payment, ids);
         var shown = (PaymentRead.Described) fetched.result().read();
-        RegisterAnswer answer = intake.register(
+        RegistrationResult answer = intake.register(
                 payment,
                 new DeclaredHistory(refunds, contract, shown, fetched.result().refunds(), requestKey));
-        if (answer instanceof RegisterAnswer.Refused) {
+        if (answer instanceof RegistrationResult.Rejected) {
             return answer;
         }
         // Also store the refunds and disputes that the provider shows and the caller has not declared.
@@ -266,13 +266,13 @@ public final class Registrations {
      * 70.00 refundable.
      *
      * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers. A
-     * registered payment keeps its caller and its id, and is refused if the operator may not see that caller ({@link VisibleCallers}). Each
+     * registered payment keeps its caller and its id, and is rejected if the operator may not see that caller ({@link VisibleCallers}). Each
      * call that the provider answers is recorded in the audit log.
      *
      * @param request without an amount or earlier refunds
      */
-    public RegisterAnswer lookUpAndRegister(ValidPaymentRequest request, String operator) {
-        return RegisterAnswer.catchingRefusal(() -> {
+    public RegistrationResult lookUpAndRegister(ValidPaymentRequest request, String operator) {
+        return RegistrationResult.catchingRejection(() -> {
             ValidPaymentRequest.ProviderRef ref = request.providerRef();
             Payment shown = resolvePayment(request);
             Payment known = findPaymentVisibleToOperator(shown.providerRef()).orElse(null);
@@ -283,7 +283,7 @@ public final class Registrations {
                     ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured(), shown.seller())
                     : withHigherCapture(known, shown.captured());
             PaymentIntake.requireNoConflict(payments, payment);
-            PaymentReader.Fetched fetched = fetchOrRefuse(payment, List.of());
+            PaymentReader.Fetched fetched = fetchOrReject(payment, List.of());
             auditLog.record(new OperatorActions.Action(
                     operator,
                     known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
@@ -291,8 +291,8 @@ public final class Registrations {
                             payment.caller().value(), null, payment.paymentId(), payment.captured()),
                     payment.caller() + ", " + ref.provider() + " " + ref.providerPaymentId(),
                     null));
-            RegisterAnswer answer = intake.registerAsShown(payment);
-            if (answer instanceof RegisterAnswer.Refused) {
+            RegistrationResult answer = intake.registerAsShown(payment);
+            if (answer instanceof RegistrationResult.Rejected) {
                 return answer;
             }
             reader.storeWithDiscrepancies(fetched);
@@ -313,30 +313,30 @@ public final class Registrations {
                 : known;
     }
 
-    /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
-    PaymentReader.Fetched fetchOrRefuse(Payment payment, List<String> furtherRefundIds) {
+    /** The provider's answer, which is not stored yet. Throws a {@link RejectedException} if it does not show the payment. */
+    PaymentReader.Fetched fetchOrReject(Payment payment, List<String> furtherRefundIds) {
         String providerName = payment.providerRef().provider();
         PaymentReader.Fetched fetched = withinReadQuota(
                 providerName,
                 REQUESTS_PER_PAYMENT_READ,
                 () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
-        if (fetched.result().read() instanceof PaymentRead.NoAnswer missing) {
-            throw refusalForFailedRead(providerName, payment.seller(), missing.notSent());
+        if (fetched.result().read() instanceof PaymentRead.NoResponse missing) {
+            throw rejectionForFailedRead(providerName, payment.seller(), missing.notSent());
         }
         return fetched;
     }
 
-    private RegisterAnswer withCurrentBalance(RegisterAnswer answer, Payment payment) {
+    private RegistrationResult withCurrentBalance(RegistrationResult answer, Payment payment) {
         StoredPayment stored =
                 payments.find(payment.caller(), payment.paymentId()).orElseThrow();
-        return answer instanceof RegisterAnswer.AlreadyRegistered
-                ? new RegisterAnswer.AlreadyRegistered(stored)
-                : new RegisterAnswer.Registered(stored);
+        return answer instanceof RegistrationResult.AlreadyRegistered
+                ? new RegistrationResult.AlreadyRegistered(stored)
+                : new RegistrationResult.Registered(stored);
     }
 
     /** Replaces a registration that was wrong: see {@link PaymentIntake#correct}. The request's {@code earlierRefunds} are ignored. */
-    public RegisterAnswer correct(ValidPaymentRequest request) {
-        return RegisterAnswer.catchingRefusal(() -> {
+    public RegistrationResult correct(ValidPaymentRequest request) {
+        return RegistrationResult.catchingRejection(() -> {
             FoundPayment found = findIfNeeded(request);
             Payment corrected = resolvePayment(request, found);
             PaymentIntake.requireProviderIdNotTaken(payments, corrected);
@@ -368,7 +368,7 @@ public final class Registrations {
         return gateway != null && gateway.contract().canReadRefundsOfPayment();
     }
 
-    /** The provider's answer for {@link #catchUp}; null if it cannot show a further capture. Throws a {@link RefusedException}. */
+    /** The provider's answer for {@link #catchUp}; null if it cannot show a further capture. Throws a {@link RejectedException}. */
     @Nullable
     FoundPayment findFurtherCapture(Payment stored) {
         Payment.ProviderRef at = stored.providerRef();
@@ -380,7 +380,7 @@ public final class Registrations {
 
     /**
      * Brings a registered payment up to date, as far as its provider can be asked. Throws a
-     * {@link RefusedException} if the provider does not show the payment.
+     * {@link RejectedException} if the provider does not show the payment.
      *
      * @param found what the provider has just shown, whose further capture is stored; null if it was not asked
      * @param withRefunds whether to read and store the payment's refunds and disputes too
@@ -397,7 +397,7 @@ public final class Registrations {
         if (!isRead) {
             return new CaughtUp(hasFurtherCapture, foundTotalMinor);
         }
-        PaymentReader.Fetched fetched = fetchOrRefuse(current, List.of());
+        PaymentReader.Fetched fetched = fetchOrReject(current, List.of());
         reader.storeWithDiscrepancies(fetched);
         return new CaughtUp(true, newestTotal(fetched.result(), foundTotalMinor));
     }
@@ -471,14 +471,14 @@ public final class Registrations {
         String id = found == null ? request.providerRef().providerPaymentId() : found.providerPaymentId();
         Money captured = found == null ? request.captured() : found.captured();
         if (captured == null) {
-            throw new RefusedException(
-                    RefusalCode.BODY_INVALID,
+            throw new RejectedException(
+                    RejectionCode.BODY_INVALID,
                     "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
         }
         try {
             gateway.requirePaymentId(id);
         } catch (IllegalArgumentException malformed) {
-            throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
+            throw new RejectedException(RejectionCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
         requireSupportedAmount(gateway, captured);
         return new Payment(
@@ -492,15 +492,15 @@ public final class Registrations {
     private ProviderGateway requireGateway(ValidPaymentRequest.ProviderRef ref) {
         ProviderGateway gateway = providers.find(ref.provider());
         if (gateway == null) {
-            throw new RefusedException(
-                    RefusalCode.PROVIDER_UNKNOWN,
+            throw new RejectedException(
+                    RejectionCode.PROVIDER_UNKNOWN,
                     "provider: " + ref.provider() + " is not configured; use one of "
                             + String.join(", ", new TreeSet<>(providers.names())));
         }
         if (ref.account() != null && !ref.account().equals(gateway.account())) {
             // Refunds of a payment of another account would wait for ever, because no worker could send them.
-            throw new RefusedException(
-                    RefusalCode.PROVIDER_UNKNOWN,
+            throw new RejectedException(
+                    RejectionCode.PROVIDER_UNKNOWN,
                     "provider_account: the only account at " + ref.provider() + " that is configured here is "
                             + gateway.account() + "; name that one, or leave the field out");
         }
@@ -512,27 +512,27 @@ public final class Registrations {
 
     private static void requireValidSeller(String providerName, ProviderGateway gateway, String seller) {
         if (!gateway.supportsSellers()) {
-            throw new RefusedException(
-                    RefusalCode.BODY_INVALID, "seller: " + providerName + " has no sellers; leave the field out");
+            throw new RejectedException(
+                    RejectionCode.BODY_INVALID, "seller: " + providerName + " has no sellers; leave the field out");
         }
         try {
             gateway.requireSeller(seller);
         } catch (IllegalArgumentException malformed) {
-            throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
+            throw new RejectedException(RejectionCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
     }
 
     private static void requireSupportedAmount(ProviderGateway gateway, Money captured) {
         String currency = captured.currency();
         if (!Money.isPaymentCurrency(currency)) {
-            throw new RefusedException(
-                    RefusalCode.CURRENCY_INVALID,
+            throw new RejectedException(
+                    RejectionCode.CURRENCY_INVALID,
                     "currency: " + currency
                             + " is not money, or was withdrawn before 2019; use the currency that the provider shows for the payment");
         }
         String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
-            throw new RefusedException(RefusalCode.BODY_INVALID, "captured_minor: " + amountError);
+            throw new RejectedException(RejectionCode.BODY_INVALID, "captured_minor: " + amountError);
         }
     }
 
@@ -541,7 +541,7 @@ public final class Registrations {
     FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref, double share) {
         FoundPayment found = findEvenIfUnpaid(ref, share);
         if (found != null && found.captured().minor() == 0) {
-            throw refusalOfUnpaidPayment();
+            throw rejectionOfUnpaidPayment();
         }
         return found;
     }
@@ -551,9 +551,9 @@ public final class Registrations {
         try {
             found = requireGateway(ref).findPayment(ref.providerPaymentId(), ref.seller());
         } catch (IllegalArgumentException malformed) {
-            throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
+            throw new RejectedException(RejectionCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         } catch (PaymentReadException missing) {
-            throw refusalForFailedRead(ref.provider(), ref.seller(), missing.notSent());
+            throw rejectionForFailedRead(ref.provider(), ref.seller(), missing.notSent());
         }
         if (found != null && !found.providerPaymentId().equals(ref.providerPaymentId())) {
             payments.addAlias(
@@ -566,21 +566,21 @@ public final class Registrations {
         return found;
     }
 
-    /** Runs {@code call} within registrations' share of the provider's rate limit. Throws a refusal if the wait would be too long. */
+    /** Runs {@code call} within registrations' share of the provider's rate limit. Throws a rejection if the wait would be too long. */
     private <T> T withinReadQuota(String providerName, int requests, Supplier<T> call) {
         Semaphore slots =
                 callSlotsByProvider.computeIfAbsent(providerName, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
         try {
             if (!slots.tryAcquire(MAX_RATE_LIMIT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw refusalWhileBusy(providerName);
+                throw rejectionWhileBusy(providerName);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw refusalWhileBusy(providerName);
+            throw rejectionWhileBusy(providerName);
         }
         try {
             if (!awaitReadQuota(providerName, SHARE_OF_RATE_LIMIT, requests)) {
-                throw refusalWhileBusy(providerName);
+                throw rejectionWhileBusy(providerName);
             }
             return call.get();
         } finally {
@@ -607,32 +607,32 @@ public final class Registrations {
         return control.slowdown().rate(Objects.requireNonNull(providers.requestsPerSecond(control)));
     }
 
-    static RefusedException refusalOfUnpaidPayment() {
-        return new RefusedException(
-                RefusalCode.PAYMENT_UNKNOWN,
+    static RejectedException rejectionOfUnpaidPayment() {
+        return new RejectedException(
+                RejectionCode.PAYMENT_UNKNOWN,
                 "provider_payment_id: the provider shows this payment as unpaid, voided or failed; if the customer has paid, give that payment's id");
     }
 
-    private static RefusedException refusalWhileBusy(String providerName) {
+    private static RejectedException rejectionWhileBusy(String providerName) {
         return providerUnavailable(providerName, "its rate limit allows no request now", "");
     }
 
-    private static RefusedException refusalForFailedRead(String providerName, @Nullable String seller, NotSent why) {
+    private static RejectedException rejectionForFailedRead(String providerName, @Nullable String seller, NotSent why) {
         if (why.reason() == StopReason.SELLER_DISCONNECTED) {
-            return RefusedException.ofDisconnectedSeller("seller: " + seller + " is not connected at " + providerName
+            return RejectedException.ofDisconnectedSeller("seller: " + seller + " is not connected at " + providerName
                     + ", or the API key lacks its permissions for sellers' accounts;"
                     + " correct the seller or the key, or repeat this when the seller has connected again");
         }
         if (seller != null && why.reason() == StopReason.PAYMENT_NOT_FOUND) {
-            return new RefusedException(
-                    RefusalCode.PAYMENT_UNKNOWN,
+            return new RejectedException(
+                    RejectionCode.PAYMENT_UNKNOWN,
                     "seller: " + seller + " has no payment of this provider_payment_id at " + providerName
                             + "; name the seller on whose account it was made, and none for a payment on your own account");
         }
         String settings = "refunds.providers." + providerName;
-        if (why.reason() == StopReason.CREDENTIALS_REFUSED) {
-            return new RefusedException(
-                    RefusalCode.PROVIDER_UNAVAILABLE,
+        if (why.reason() == StopReason.CREDENTIALS_REJECTED) {
+            return new RejectedException(
+                    RejectionCode.PROVIDER_UNAVAILABLE,
                     providerName + " has rejected our credentials (" + why.why()
                             + "), so nothing was stored. An administrator must" + " correct them under " + settings
                             + "; then repeat the same request");
@@ -640,15 +640,15 @@ public final class Registrations {
         return SendRules.consequence(why.reason()).effect().isTemporary()
                 ? providerUnavailable(
                         providerName, why.why(), ". If it has never answered, check " + settings + ".base-url")
-                : new RefusedException(
-                        RefusalCode.PAYMENT_UNKNOWN,
+                : new RejectedException(
+                        RejectionCode.PAYMENT_UNKNOWN,
                         "provider_payment_id: " + providerName + " shows no refundable payment of this id (" + why.why()
                                 + "); check the id, and that it is of the configured account");
     }
 
-    private static RefusedException providerUnavailable(String providerName, String why, String advice) {
-        return new RefusedException(
-                RefusalCode.PROVIDER_UNAVAILABLE,
+    private static RejectedException providerUnavailable(String providerName, String why, String advice) {
+        return new RejectedException(
+                RejectionCode.PROVIDER_UNAVAILABLE,
                 providerName + " must be asked about the payment, and has not answered (" + why
                         + "); nothing was stored: repeat the same request in a moment" + advice);
     }

@@ -12,9 +12,9 @@ import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.schema.tables.records.RejectedRequestsRecord;
-import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.OperatorText;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
 import java.util.Collection;
@@ -56,8 +56,8 @@ public final class RejectedRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(RejectedRequests.class);
     private static final Pattern ORDER_NUMBER = Pattern.compile("#?(\\d+)");
-    private static final Refused KEY_CANCELLED = new Refused(
-            RefusalCode.OPERATION_KEY_CANCELLED,
+    private static final Rejected KEY_CANCELLED = new Rejected(
+            RejectionCode.OPERATION_KEY_CANCELLED,
             "operation_key: it was cancelled, and nothing is ever paid under it; stop retrying this request");
 
     private static final Condition HAS_SAME_KEY = OPERATION_KEYS
@@ -78,7 +78,7 @@ public final class RejectedRequests {
      *
      * @param paymentId null if the request had no valid one
      * @param amount null if the request had no valid one, or was for all that is left
-     * @param code the {@link RefusalCode} in lower case
+     * @param code the {@link RejectionCode} in lower case
      * @param message in English; names the field and the fix
      */
     public record RejectedRequest(
@@ -103,14 +103,14 @@ public final class RejectedRequests {
      * Records a rejection, unless the key has a refund or a tombstone. The caller must be authenticated. The other fields are given as
      * they arrived, and may be invalid. Idempotent.
      *
-     * @return what to tell the caller: {@code rejection}, or {@link RefusalCode#OPERATION_KEY_CANCELLED} if the key has a tombstone
+     * @return what to tell the caller: {@code rejection}, or {@link RejectionCode#OPERATION_KEY_CANCELLED} if the key has a tombstone
      */
-    public Refused record(
+    public Rejected record(
             RefundKey key,
             @Nullable String paymentId,
             @Nullable Long amountMinor,
             @Nullable String currency,
-            Refused rejection) {
+            Rejected rejection) {
         String currencyCode = currency == null ? "" : Money.normalizeCurrency(currency);
         boolean hasAmount = amountMinor != null
                 && amountMinor > 0

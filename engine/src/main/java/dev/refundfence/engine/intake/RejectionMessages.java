@@ -7,9 +7,9 @@ import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.refund.AcceptAnswer.Conflict;
-import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult.Conflict;
+import dev.refundfence.refund.IntakeResult.Rejected;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import org.jooq.DSLContext;
@@ -23,10 +23,10 @@ public final class RejectionMessages {
 
     private RejectionMessages() {}
 
-    static Refused unknownPayment(DSLContext sql, ValidRefundRequest request) {
+    static Rejected unknownPayment(DSLContext sql, ValidRefundRequest request) {
         String ownId = Payments.findOwnId(sql, request.key().caller(), request.paymentId());
-        return new Refused(
-                RefusalCode.PAYMENT_UNKNOWN,
+        return new Rejected(
+                RejectionCode.PAYMENT_UNKNOWN,
                 "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
                         + (ownId == null
                                 ? "; register it first, with any earlier refunds, or send it along as payment"
@@ -35,7 +35,7 @@ public final class RejectionMessages {
     }
 
     /** {@code leftMinor} is the balance at the first rejection, so that a repeated request gets the same response. */
-    static Refused exceedsRefundable(RefundJobsRecord rejected, long leftMinor) {
+    static Rejected exceedsRefundable(RefundJobsRecord rejected, long leftMinor) {
         String message = PaymentTables.asksForAll(rejected)
                 ? "all: nothing was left of the payment"
                 : "amount_minor: you requested " + Jobs.amount(rejected) + ", but "
@@ -43,44 +43,44 @@ public final class RejectionMessages {
                                 ? "nothing was left of the payment"
                                 : "only " + new Money(leftMinor, rejected.getCurrency())
                                         + " was left of the payment. A smaller refund needs a new key");
-        return new Refused(RefusalCode.EXCEEDS_REFUNDABLE, message, leftMinor);
+        return new Rejected(RejectionCode.EXCEEDS_REFUNDABLE, message, leftMinor);
     }
 
-    static Refused balanceUndecided(ValidRefundRequest request, long leftMinor) {
+    static Rejected balanceUndecided(ValidRefundRequest request, long leftMinor) {
         String problem = request.all()
                 ? "all: what is left of the payment is not known yet, because another refund is open, may have come back, or is"
                 : "amount_minor: you requested " + request.amount() + ", but only "
                         + new Money(leftMinor, request.amount().currency())
                         + " is left of the payment for now, because another refund awaits an approval or a review, or is";
-        return new Refused(
-                RefusalCode.BALANCE_UNDECIDED,
+        return new Rejected(
+                RejectionCode.BALANCE_RESERVED,
                 problem + " reported and not confirmed; nothing was stored: ask again later with the same key");
     }
 
     /** The first response to a request that has seen another balance. It names the true balance, and what has lowered it. */
-    static Refused balanceChanged(LockedPayment payment) {
+    static Rejected balanceChanged(LockedPayment payment) {
         StoredPayment stored = StoredPayment.of(payment.row());
         String currency = stored.payment().captured().currency();
         List<String> refunds = payment.allBooks().refunds().stream()
-                .filter(refund -> !refund.refused())
+                .filter(refund -> !refund.rejected())
                 .map(refund -> refund.operationKey() + " (" + new Money(refund.amountMinor(), currency) + ", "
                         + refund.state().word() + ")")
                 .toList()
                 .reversed();
-        return new Refused(
-                RefusalCode.BALANCE_CHANGED,
+        return new Rejected(
+                RejectionCode.BALANCE_CHANGED,
                 "seen_refundable_minor: " + new Money(stored.refundableMinor(), currency)
                         + " is refundable now; the newest refunds: "
                         + (refunds.isEmpty()
                                 ? "none"
                                 : String.join(", ", refunds.subList(0, Math.min(refunds.size(), MAX_REFUNDS_NAMED))))
-                        + "; given back in other ways: " + new Money(stored.outsideMinor(), currency)
+                        + "; given back in other ways: " + new Money(stored.externalMinor(), currency)
                         + "; " + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
-    static Refused balanceChangedEarlier() {
-        return new Refused(
-                RefusalCode.BALANCE_CHANGED,
+    static Rejected balanceChangedEarlier() {
+        return new Rejected(
+                RejectionCode.BALANCE_CHANGED,
                 "seen_refundable_minor: the payment had another balance when this refund was asked for; "
                         + ADVICE_AFTER_BALANCE_CHANGED);
     }

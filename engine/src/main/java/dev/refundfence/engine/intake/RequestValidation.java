@@ -5,8 +5,8 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult.Rejected;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -16,32 +16,32 @@ final class RequestValidation {
     private RequestValidation() {}
 
     /** The first validation error, in the order that the API documents; null if the request is valid. */
-    static @Nullable Refused firstError(
+    static @Nullable Rejected firstError(
             ValidRefundRequest request, PaymentsRecord payment, @Nullable ProviderContract contract) {
 
         if (PaymentTables.toPayment(payment).isMovedAway()) {
-            return new Refused(RefusalCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE);
+            return new Rejected(RejectionCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE);
         }
         if (!payment.getCurrency().equals(request.amount().currency())) {
-            return new Refused(
-                    RefusalCode.CURRENCY_MISMATCH,
+            return new Rejected(
+                    RejectionCode.CURRENCY_MISMATCH,
                     "currency: the payment was taken in " + payment.getCurrency() + ", not in "
                             + request.amount().currency());
         }
         if (contract == null) {
-            return new Refused(
-                    RefusalCode.PROVIDER_UNKNOWN,
+            return new Rejected(
+                    RejectionCode.PROVIDER_UNKNOWN,
                     "payment_id: the payment was taken with " + payment.getProvider()
                             + ", which is not configured here (refunds.providers." + payment.getProvider()
                             + "); ask again with the same key when it is");
         }
         String amount = amountError(request.amount(), payment.getCapturedMinor(), contract);
         if (amount != null) {
-            return new Refused(RefusalCode.AMOUNT_INVALID, amount);
+            return new Rejected(RejectionCode.AMOUNT_INVALID, amount);
         }
         String fields = contract.fields()
                 .firstError(request.extras().metadata(), request.extras().providerFields());
-        return fields == null ? null : new Refused(RefusalCode.BODY_INVALID, fields);
+        return fields == null ? null : new Rejected(RejectionCode.BODY_INVALID, fields);
     }
 
     /** The message that tells the caller what is wrong with the amount; null if it is valid. */

@@ -139,7 +139,7 @@ public record BacklogCounts(Transactions transactions) {
      * @param errors the calls that did not reach the provider or got no usable answer
      * @param sent all sends that were begun, including the unknown and failed ones
      * @param unknown the sends without a usable answer
-     * @param failed the sends that were refused, failed or did not get through
+     * @param failed the sends that were rejected, failed or did not get through
      */
     public record HourlyCalls(
             String provider, int hoursAgo, int all, int lastMinute, int errors, int sent, int unknown, int failed) {}

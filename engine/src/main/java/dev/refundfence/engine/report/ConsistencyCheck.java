@@ -34,7 +34,7 @@ public record ConsistencyCheck(Transactions transactions) {
     private static final List<Field<? extends Number>> BALANCE_COLUMNS = List.of(
             PAYMENTS.RESERVED_MINOR,
             PAYMENTS.REFUNDED_MINOR,
-            PAYMENTS.OUTSIDE_MINOR,
+            PAYMENTS.EXTERNAL_MINOR,
             PAYMENTS.EXCESS_MINOR,
             PAYMENTS.UNREFUNDABLE_MINOR);
 

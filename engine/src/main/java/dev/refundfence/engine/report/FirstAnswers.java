@@ -8,7 +8,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * Tells requests that wait for a provider's first answer when to stop. Nothing that moves money relies on it. Thread-safe.
  *
  * <p>For example, Stripe answers a refund of 30.00 with {@code pending} and an id, which ends the wait. A refund that is held for an
- * approval will get no answer soon, which ends the wait too. After a lost reply the wait goes on, because a webhook may bring the answer.
+ * approval will get no answer soon, which ends the wait too. After a lost response the wait goes on, because a webhook may bring the answer.
  *
  * @param whyCannotSend why the database or Temporal keeps this instance from sending; null if neither does. Must not block
  */
-public record FirstAnswers(Transactions transactions, Supplier<@Nullable StandstillCause> whyCannotSend) {
+public record FirstAnswers(Transactions transactions, Supplier<@Nullable StallCause> whyCannotSend) {
 
     private static final Condition SENDS_ARE_STOPPED = DSL.exists(DSL.selectOne()
             .from(PROVIDER_CONTROLS)

@@ -227,7 +227,7 @@ public final class PersonalContent {
                         .toList());
     }
 
-    /** A line that was withdrawn, refused or cancelled before its turn has registered no payment, but still names its customer. */
+    /** A line that was withdrawn, rejected or cancelled before its turn has registered no payment, but still names its customer. */
     private static ErasureResult eraseUnregistered(DSLContext sql, String caller, String id) {
         Condition isCallersLine = JOIN_LINE_TO_BATCH.and(BATCHES.CALLER.eq(caller));
         Set<String> ids = new HashSet<>(Set.of(id));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Estimates a waiting refund's place in its queue and when it will be sent to the provider. For display only.
  *
  * <p>For example, a refund is number 3,000 in its queue, a send takes two requests, and the provider allows 50 requests a second. The
- * refund is expected in two minutes. Other queues, look-ups, a slow provider and many refunds of its own payment make the send later
+ * refund is expected in two minutes. Other queues, lookups, a slow provider and many refunds of its own payment make the send later
  * than that. Thread-safe.
  *
  * @param contracts returns a provider's contract by its name, or null if it is not configured

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Everything stored about one refund, for display. Times are the database's, in UTC; amounts are in minor units.
  *
  * @param claims each time that a worker took the refund in order to call the provider, oldest first
- * @param evidence the provider's replies, webhooks and other reports, in the order of storing
+ * @param evidence the provider's responses, webhooks and other reports, in the order of storing
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
  * @param hold why it waits without a time limit, such as for an approval, as a {@link HoldReason#word}; null if it does not
@@ -81,7 +81,7 @@ public record RefundDetails(
             String worker) {}
 
     /**
-     * A provider's report, such as a reply or a webhook: a row of {@code provider_observations}. {@code payload} is cut after
+     * A provider's report, such as a response or a webhook: a row of {@code provider_observations}. {@code payload} is cut after
      * {@link Reviews#MAX_PAYLOAD_LENGTH} characters, or is {@code [erased]}. {@code detail} is the provider's code or our own summary, and
      * {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none.
      */

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * provider; later ones appear as these are dealt with. Thread-safe.
  */
 public record WorkList(Transactions transactions) {
-    /** The {@link OpenReview#cause} of a refund that the provider has refused or queued because the merchant's balance there is too low. */
+    /** The {@link OpenReview#cause} of a refund that the provider has rejected or queued because the merchant's balance there is too low. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
     /** The same for the balance of the payment's seller. */
     public static final String SELLER_BALANCE_LOW = ReviewReason.SELLER_BALANCE_LOW.word();

@@ -223,7 +223,7 @@ final class DecisionFactsReader {
                 payment.getPaymentId(),
                 payment.getProvider(),
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
-                payment.getOutsideMinor(),
+                payment.getExternalMinor(),
                 PaymentTables.toPayment(payment).query(requestedMinor, null, null),
                 PaymentTables.toPayment(payment).isMovedAway());
     }
@@ -251,7 +251,7 @@ final class DecisionFactsReader {
                 Jobs.amount(row),
                 CancelRule.canCancel(history, books.unreversedOutflowsOf(books.refund(row.getId()))),
                 row.getReviewReason(),
-                history.reviewReasonOfLastRefusal(),
+                history.reviewReasonOfLastRejection(),
                 row.getSentRequest(),
                 toSendHistory(history),
                 history.observations().size(),

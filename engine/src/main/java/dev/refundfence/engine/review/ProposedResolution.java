@@ -14,7 +14,7 @@ import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.StoredProposal;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
@@ -107,16 +107,16 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     /** Why this approver may not approve the proposal; null if they may. {@code author} is null if a caller requested the refund. */
-    ResolutionAnswer.@Nullable Refused refusalOfApprover(
+    ResolutionResult.@Nullable Rejected rejectionOfApprover(
             @Nullable String author, String approver, OperatorPermissions permissions) {
         if (approver.equalsIgnoreCase(author)) {
-            return new ResolutionAnswer.Refused(
-                    ResolutionAnswer.Obstacle.OWN_RESOLUTION,
+            return new ResolutionResult.Rejected(
+                    ResolutionResult.Obstacle.SELF_APPROVAL,
                     "another person must approve what you proposed or asked for");
         }
         return author != null && isAwaitingApproval() && !permissions.hasRole(author, OperatorPermissions.Role.REVIEWER)
-                ? new ResolutionAnswer.Refused(
-                        ResolutionAnswer.Obstacle.AUTHOR_REMOVED,
+                ? new ResolutionResult.Rejected(
+                        ResolutionResult.Obstacle.AUTHOR_REMOVED,
                         author + " is no longer a reviewer; if this is right, a reviewer must propose it anew")
                 : null;
     }

@@ -21,8 +21,8 @@ import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.review.rules.DecisionFacts;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
 import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
@@ -59,7 +59,7 @@ record ResolutionEffects(
     }
 
     /** Marks the decision as applied and makes its changes. {@code approver} is null if no approval was needed. */
-    ResolutionAnswer apply(@Nullable String approver) {
+    ResolutionResult apply(@Nullable String approver) {
         proposed.markApplied(approver, DatabaseClock.read(sql()));
         ReviewResolutionsRecord row = proposed.row();
         switch (proposed.resolution()) {

@@ -24,12 +24,12 @@ import dev.refundfence.engine.review.rules.DecisionStep.ReadFirst;
 import dev.refundfence.engine.review.rules.LoadedDetails;
 import dev.refundfence.engine.review.rules.PaymentReadRules;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.ProposalRejected;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
@@ -62,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Resolutions {
 
-    private static final Refused FACTS_CHANGED = new Refused(
+    private static final Rejected FACTS_CHANGED = new Rejected(
             Obstacle.REVIEW_CHANGED,
             "look again: the refund, its evidence or the money of its payment has changed, or another decision was made");
 
@@ -160,15 +160,15 @@ public final class Resolutions {
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
-    public ResolutionAnswer propose(Proposal proposal, DecisionMode mode) {
+    public ResolutionResult propose(Proposal proposal, DecisionMode mode) {
         if (!permissions.hasRole(proposal.proposedBy(), OperatorPermissions.Role.REVIEWER)) {
-            return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
+            return new Rejected(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
-        ResolutionAnswer answer = runDecision(null, (sql, read) -> {
+        ResolutionResult answer = runDecision(null, (sql, read) -> {
             Subject subject = proposal.subject();
             LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(sql, subject, read) : null;
             if (locked == null) {
-                return rollBackWith(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
+                return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
@@ -183,10 +183,10 @@ public final class Resolutions {
                 return rollBackWith(FACTS_CHANGED);
             }
             LoadedDetails details = locked.reader().readDetails(facts, proposal.details());
-            DecisionStep refused = refusalOrReadFirst(locked, proposal.resolution(), details, mode, false);
-            return refused == null
+            DecisionStep rejected = rejectionOrReadFirst(locked, proposal.resolution(), details, mode, false);
+            return rejected == null
                     ? TransactionResult.commit(storeOrApply(locked, proposal, details, hash, mode))
-                    : rollBackWith(refused);
+                    : rollBackWith(rejected);
         });
 
         return answer instanceof AwaitingApproval waiting
@@ -206,7 +206,7 @@ public final class Resolutions {
      * A recorded transfer must lower the balance at once, and is confirmed only after the provider has shown its payment. So one operator
      * takes the same two steps as two do. If a check of the second step fails, the proposal waits for an approver.
      */
-    private ResolutionAnswer confirmTransferAlone(AwaitingApproval waiting) {
+    private ResolutionResult confirmTransferAlone(AwaitingApproval waiting) {
         return withLockedProposal(waiting.id(), (locked, stored) -> {
             if (!stored.isAwaitingApproval()) {
                 return rollBackWith(answerForRepeatedRequest(stored.row()));
@@ -216,7 +216,8 @@ public final class Resolutions {
                 return rollBackWith(waiting);
             }
             LoadedDetails details = locked.reader().readDetails(facts, stored.details());
-            DecisionStep obstacle = refusalOrReadFirst(locked, stored.resolution(), details, DecisionMode.SINGLE, true);
+            DecisionStep obstacle =
+                    rejectionOrReadFirst(locked, stored.resolution(), details, DecisionMode.SINGLE, true);
             if (obstacle != null) {
                 return rollBackWith(obstacle instanceof ReadFirst ? obstacle : waiting);
             }
@@ -238,13 +239,13 @@ public final class Resolutions {
                 .tryToCount(locked.rows().lockPayment(), locked.facts().operationKey(), minorAtRisk);
     }
 
-    private ResolutionAnswer storeOrApply(
+    private ResolutionResult storeOrApply(
             LockedSubject locked, Proposal proposal, LoadedDetails details, String hash, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
         ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
         Resolution resolution = proposal.resolution();
-        boolean isLookUp = resolution == Resolution.LOOK_UP_AGAIN;
-        boolean isAlone = !isLookUp
+        boolean isLookup = resolution == Resolution.LOOK_UP_AGAIN;
+        boolean isAlone = !isLookup
                 && mode == DecisionMode.SINGLE
                 && resolution != Resolution.RECORD_TRANSFER
                 && tryToCountAlone(locked, resolution, details);
@@ -259,11 +260,11 @@ public final class Resolutions {
         stored.writeAuditLog(
                 locked.rows(),
                 facts,
-                isLookUp ? Kind.RESOLVE : isAlone ? Kind.RESOLVE_ALONE : Kind.PROPOSE_RESOLUTION,
+                isLookup ? Kind.RESOLVE : isAlone ? Kind.RESOLVE_ALONE : Kind.PROPOSE_RESOLUTION,
                 proposal.proposedBy(),
                 proposal.justification().reason());
         var effects = new ResolutionEffects(locked.rows(), rules, locked.refund(), stored);
-        if (isLookUp || isAlone) {
+        if (isLookup || isAlone) {
             return effects.apply(null);
         }
         effects.reserveProposedTransfer();
@@ -275,14 +276,14 @@ public final class Resolutions {
     }
 
     /** Applies another's proposal, if its facts are unchanged. {@code effect}: the {@link ReviewState#effect} shown to the approver. */
-    public ResolutionAnswer approve(long id, String effect, String approver, DecisionMode mode) {
+    public ResolutionResult approve(long id, String effect, String approver, DecisionMode mode) {
         if (!permissions.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
-            return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
+            return new Rejected(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
         return withLockedProposal(id, (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             DecisionFacts facts = locked.facts();
-            Refused notThisApprover = stored.refusalOfApprover(stored.author(locked.rows()), approver, permissions);
+            Rejected notThisApprover = stored.rejectionOfApprover(stored.author(locked.rows()), approver, permissions);
             if (notThisApprover != null) {
                 return rollBackWith(notThisApprover);
             }
@@ -299,15 +300,15 @@ public final class Resolutions {
             }
             String now = facts.effectText(stored.snapshot());
             if (!now.equals(effect)) {
-                return rollBackWith(new Refused(
+                return rollBackWith(new Rejected(
                         Obstacle.REVIEW_CHANGED,
                         "look again: the effect of proposal " + id + " is '" + now + "', not the one you approved"));
             }
-            DecisionStep refused = stored.resolution() == Resolution.SEND
+            DecisionStep rejected = stored.resolution() == Resolution.SEND
                     ? SendProposal.approve(Objects.requireNonNull(locked.refund()), stored, approver, limits)
-                    : applyUnlessRefused(locked, stored, approver, mode);
-            if (refused != null) {
-                return rollBackWith(refused);
+                    : applyUnlessRejected(locked, stored, approver, mode);
+            if (rejected != null) {
+                return rollBackWith(rejected);
             }
 
             stored.writeAuditLog(locked.rows(), facts, Kind.APPROVE_RESOLUTION, approver, row.getReason());
@@ -316,39 +317,40 @@ public final class Resolutions {
     }
 
     /** Applies an approved proposal and returns null, or returns what stops it now. */
-    private @Nullable DecisionStep applyUnlessRefused(
+    private @Nullable DecisionStep applyUnlessRejected(
             LockedSubject locked, ProposedResolution stored, String approver, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
         LoadedDetails details = locked.reader().readDetails(facts, stored.details());
-        DecisionStep refused = refusalOrReadFirst(locked, stored.resolution(), details, mode, true);
-        if (refused == null) {
+        DecisionStep rejected = rejectionOrReadFirst(locked, stored.resolution(), details, mode, true);
+        if (rejected == null) {
             new ResolutionEffects(
                             locked.rows(), Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
                     .apply(approver);
         }
-        return refused;
+        return rejected;
     }
 
     /**
      * Turns a waiting proposal down, or withdraws it. Rejecting a refund request cancels that refund. A bank transfer that the proposal has
      * recorded keeps lowering the balance until two operators dismiss it, because it may have been made.
      */
-    public ResolutionAnswer reject(long id, String reason, String operator) {
+    public ResolutionResult reject(long id, String reason, String operator) {
         if (!permissions.mayReject(operator)) {
-            return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
+            return new Rejected(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
         }
         return withLockedProposal(id, (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             if (row.getStatus() == ProposalStatus.APPLIED) {
-                return rollBackWith(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
+                return rollBackWith(
+                        new Rejected(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
             }
             if (stored.resolution() == Resolution.SEND && row.getStatus() != ProposalStatus.REJECTED) {
                 if (!locked.facts().isStillApprovable(stored.snapshot())) {
                     return closeAsOutdated(locked, stored);
                 }
-                Refused refused = SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
-                if (refused != null) {
-                    return rollBackWith(refused);
+                Rejected rejected = SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
+                if (rejected != null) {
+                    return rollBackWith(rejected);
                 }
             }
             if (stored.isAwaitingApproval()) {
@@ -357,7 +359,7 @@ public final class Resolutions {
                 locked.rows().lockPayment().note(PaymentChange.RECORDS);
                 stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
             }
-            return TransactionResult.commit(new Rejected(id));
+            return TransactionResult.commit(new ProposalRejected(id));
         });
     }
 
@@ -371,12 +373,12 @@ public final class Resolutions {
         return TransactionResult.commit(FACTS_CHANGED);
     }
 
-    private ResolutionAnswer withLockedProposal(
+    private ResolutionResult withLockedProposal(
             long id, BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
         return runDecision(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
-                return rollBackWith(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
+                return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "there is no resolution of this id"));
             }
 
             LockedSubject locked = Objects.requireNonNull(lock(sql, found.subject(sql), read));
@@ -385,7 +387,7 @@ public final class Resolutions {
         });
     }
 
-    private static ResolutionAnswer answerForRepeatedRequest(ReviewResolutionsRecord row) {
+    private static ResolutionResult answerForRepeatedRequest(ReviewResolutionsRecord row) {
         return switch (row.getStatus()) {
             case APPLIED -> new Applied(row.getId(), true);
             case WAITING -> new AwaitingApproval(row.getId());
@@ -393,26 +395,26 @@ public final class Resolutions {
         };
     }
 
-    /** Why the decision is refused, or a request to fetch the payment from its provider first; null if it may be applied. */
-    private @Nullable DecisionStep refusalOrReadFirst(
+    /** Why the decision is rejected, or a request to fetch the payment from its provider first; null if it may be applied. */
+    private @Nullable DecisionStep rejectionOrReadFirst(
             LockedSubject locked, Resolution resolution, LoadedDetails details, DecisionMode mode, boolean isApproval) {
         DecisionFacts facts = locked.facts();
         ResolutionRules rules = rulesIfProviderKnown(facts);
         if (rules == null) {
-            return new Refused(
+            return new Rejected(
                     Obstacle.PROVIDER_UNKNOWN,
                     "the provider is not configured here: set or enable refunds.providers."
                             + facts.payment().provider());
         }
         if (mode == DecisionMode.BULK && !rules.isAllowedInBulk(resolution, details.details())) {
-            return new Refused(
-                    Obstacle.NOT_IN_BULK,
+            return new Rejected(
+                    Obstacle.BULK_NOT_SUPPORTED,
                     resolution.word() + " is not allowed in bulk here: decide this refund by itself");
         }
-        Refused refused = rules.refusal(resolution, details);
+        Rejected rejected = rules.rejection(resolution, details);
         var reads = new PaymentReadRules(facts, rules.contract());
-        if (refused != null) {
-            return refused;
+        if (rejected != null) {
+            return rejected;
         }
         PaymentQuery query = reads.requiredQuery(resolution, isApproval);
         if (query != null && locked.read() == null) {
@@ -421,7 +423,7 @@ public final class Resolutions {
         PaymentReadRules.CompletedRead read = query == null ? null : locked.read();
         boolean isRefundWithoutPaymentAwaited = reads.passesGate(resolution)
                 && locked.reader().isRefundWithoutPaymentAwaited(rules.contract(), reads.askedAt(read));
-        return reads.refusal(resolution, read, isRefundWithoutPaymentAwaited);
+        return reads.rejection(resolution, read, isRefundWithoutPaymentAwaited);
     }
 
     private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
@@ -434,28 +436,28 @@ public final class Resolutions {
         TransactionResult<DecisionStep> make(DSLContext sql, PaymentReadRules.@Nullable CompletedRead read);
     }
 
-    private ResolutionAnswer runDecision(PaymentReadRules.@Nullable CompletedRead read, DecisionTransaction decision) {
+    private ResolutionResult runDecision(PaymentReadRules.@Nullable CompletedRead read, DecisionTransaction decision) {
         try {
             DecisionStep step = transactions.run(sql -> {
                 RecoveryMode.requireOff(sql);
                 return decision.make(sql, read);
             });
             return switch (step) {
-                case ResolutionAnswer answer -> answer;
+                case ResolutionResult answer -> answer;
                 case ReadFirst(PaymentQuery query, Instant at) ->
                     runDecision(new PaymentReadRules.CompletedRead(paymentReader.apply(query), at), decision);
             };
         } catch (DuplicateKeyException taken) {
-            // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
+            // The operator gave a provider id that belongs to another refund. That is a rejection, not an error.
             if (!taken.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
-            return BookingRules.refundIdTakenRefusal();
+            return BookingRules.refundIdTakenRejection();
         }
     }
 
-    private static TransactionResult<DecisionStep> rollBackWith(DecisionStep refused) {
-        return TransactionResult.rollBack(refused);
+    private static TransactionResult<DecisionStep> rollBackWith(DecisionStep rejected) {
+        return TransactionResult.rollBack(rejected);
     }
 
     /** {@code refund} is null for a decision about the payment, and {@code read} until the payment has been read at its provider. */

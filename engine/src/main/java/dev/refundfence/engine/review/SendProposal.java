@@ -6,8 +6,8 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,8 @@ final class SendProposal {
 
     private SendProposal() {}
 
-    /** Records the approval and lets the refund be sent. Returns null, or else a refusal, after which the transaction must roll back. */
-    static @Nullable Refused approve(
+    /** Records the approval and lets the refund be sent. Returns null, or else a rejection, after which the transaction must roll back. */
+    static @Nullable Rejected approve(
             LockedRefund refund, ProposedResolution proposed, String approver, DailyLimits limits) {
         RefundJobsRecord row = refund.row();
 
@@ -30,7 +30,7 @@ final class SendProposal {
 
         return limits.tryAddToDailyTotal(refund.sql, Jobs.request(row), refund.now()) == null
                 ? null
-                : new Refused(
+                : new Rejected(
                         Obstacle.DAILY_LIMIT_EXCEEDED,
                         "this would take " + row.getCaller() + " over its daily limit (refunds.callers."
                                 + row.getCaller()
@@ -38,9 +38,9 @@ final class SendProposal {
     }
 
     /** Cancels the refund, which frees its amount. Returns why it could not, or null. */
-    static @Nullable Refused reject(LockedRefund refund, String reason, String operator) {
+    static @Nullable Rejected reject(LockedRefund refund, String reason, String operator) {
         if (!CancelRule.canCancel(refund)) {
-            return new Refused(
+            return new Rejected(
                     Obstacle.TOO_EARLY,
                     "the refund must be looked up before it can be rejected; try again when it is held");
         }

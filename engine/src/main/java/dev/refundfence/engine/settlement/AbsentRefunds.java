@@ -29,7 +29,7 @@ import org.jooq.impl.DSL;
 /** Finds our booked refunds (recorded as paid), and returns (refunds that came back), that no settlement file of the account has. */
 record AbsentRefunds(Transactions transactions, Content account) {
 
-    // How many booked refunds one query checks, so that it ends long before the socket's time-out.
+    // How many booked refunds one query checks, so that it ends long before the socket's timeout.
     private static final int PAID_REFUNDS_PER_QUERY = 10_000;
 
     /**

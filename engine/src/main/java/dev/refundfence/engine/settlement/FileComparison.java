@@ -133,7 +133,8 @@ record FileComparison(Transactions transactions, SettlementFile file) {
                     row == null ? List.of() : Outflows.paymentIds(row),
                     row == null || row.getCaller() == null
                             ? null
-                            : RecordMatcher.toOutsideRefund(row, here.getFirst().amount())
+                            : RecordMatcher.toExternalRefund(
+                                            row, here.getFirst().amount())
                                     .inBooks()));
         });
         return compared;

@@ -112,7 +112,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                 .filter(row -> row.getCaller() != null && (row.getCountedAt() != null || row.getProven() != null))
                 .forEach(row -> found.putIfAbsent(
                         row.getReference(),
-                        toOutsideRefund(row, Objects.requireNonNull(amounts.get(row.getReference())))));
+                        toExternalRefund(row, Objects.requireNonNull(amounts.get(row.getReference())))));
         return found;
     }
 
@@ -128,7 +128,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     }
 
     /** Presents a registered payment's outflow as a refund that we did not send. {@code inFile} is used if the outflow has no amount. */
-    static Refund toOutsideRefund(OutflowsRecord row, Money inFile) {
+    static Refund toExternalRefund(OutflowsRecord row, Money inFile) {
         Outflow outflow = Outflows.toOutflow(row);
         String state = outflow.isConfirmed()
                 ? "succeeded"

@@ -13,7 +13,7 @@ public enum BatchState implements LowerCaseEnum {
     /** Lines are turned into refunds and sent, until the batch is paused or its last refund has ended. */
     RUNNING,
     PAUSED,
-    /** Every line has a final outcome: paid, failed, refused or skipped. */
+    /** Every line has a final outcome: paid, failed, rejected or skipped. */
     FINISHED,
     /** No further refund is sent. Those that were already sent are still followed until they succeed or fail. */
     CANCELLED

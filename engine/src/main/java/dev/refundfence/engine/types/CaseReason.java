@@ -12,16 +12,16 @@ public enum CaseReason implements LowerCaseEnum {
     /** The customer may have got the same money twice, such as by refund and by chargeback. */
     PAID_TWICE,
     /** The refund succeeded, but the provider's refund has another id or amount than we told the requesting service. */
-    BOOKING_DIFFERS,
+    RECORDED_REFUND_MISMATCH,
     /** We told the requesting service that the refund was paid, but that money came back, is pending, or is too little. */
     NOT_PAID_AFTER_ALL,
     /** More money has gone back to the customer than the payment has captured. */
     EXCEEDS_CAPTURED,
     /**
      * A webhook or a file says that money has gone back to the customer, and the provider has neither confirmed nor denied that in time. Or
-     * the provider's reply to our refund request has shown a higher refunded total than our records.
+     * the provider's response to our refund request has shown a higher refunded total than our records.
      */
-    HINT_UNPROVEN,
+    REPORT_UNCONFIRMED,
     /** An operator has recorded a bank transfer, and no second operator has confirmed it. */
     TRANSFER_UNAPPROVED,
     /** A webhook or other report contradicts our records of the payment, and fetching the payment has not explained that in time. */
@@ -32,6 +32,6 @@ public enum CaseReason implements LowerCaseEnum {
      * when their outflow is confirmed or dismissed.
      */
     public boolean canBeAccepted() {
-        return this != HINT_UNPROVEN && this != TRANSFER_UNAPPROVED;
+        return this != REPORT_UNCONFIRMED && this != TRANSFER_UNAPPROVED;
     }
 }

@@ -10,10 +10,10 @@ public enum Lane implements LowerCaseEnum {
     /** No provider call is needed. The workflow is only woken to learn that a webhook decided its refund, or that it was closed or held. */
     NO_CALL(4),
     /**
-     * An urgent status query: after a lost reply, an expired claim or a new provider report. Also used for queries about payments, disputes
+     * An urgent status query: after a lost response, an expired claim or a new provider report. Also used for queries about payments, disputes
      * and refunds made elsewhere.
      */
-    LOOK_UP(4),
+    LOOKUP(4),
     /** A send after an unknown outcome. It must not wait behind a backlog, because its idempotency key expires. */
     RESEND(4),
     /** The send of a refund that is not {@link #BULK}. */

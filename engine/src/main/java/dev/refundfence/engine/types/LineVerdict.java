@@ -3,12 +3,12 @@ package dev.refundfence.engine.types;
 import dev.refundfence.core.LowerCaseEnum;
 
 /**
- * The result of checking one line. A payable line can still become {@code KNOWN}, {@code WITHDRAWN} or {@code REFUSED} later.
+ * The result of checking one line. A payable line can still become {@code KNOWN}, {@code WITHDRAWN} or {@code REJECTED} later.
  */
 public enum LineVerdict implements LowerCaseEnum {
     /** The line will be paid. */
     READY,
-    /** The line has warnings. It is paid if the batch's start confirms all of them, and is refused otherwise. */
+    /** The line has warnings. It is paid if the batch's start confirms all of them, and is rejected otherwise. */
     NEEDS_CONFIRMATION,
     /** A refund with the line's values exists already, under its key or a successor of that. The batch leaves that refund as it is. */
     KNOWN,
@@ -21,11 +21,11 @@ public enum LineVerdict implements LowerCaseEnum {
     /** The caller or an operator has cancelled the line's key. No file can pay it any more. */
     WITHDRAWN,
     /** The line will not be paid. Its message says how to fix it. */
-    REFUSED;
+    REJECTED;
 
     /** Whether the line asks for money that its customer may still lack. */
     public boolean mayBeOwed() {
-        return isPayable() || this == KNOWN || this == REFUSED;
+        return isPayable() || this == KNOWN || this == REJECTED;
     }
 
     /** Whether the line can become a refund of the batch. */

@@ -8,6 +8,6 @@ public enum OutflowState implements LowerCaseEnum {
     REPORTED,
     /** The provider or two operators have confirmed that the money is gone or on its way. It lowers what is refundable. */
     CONFIRMED,
-    /** The money failed or came back, look-ups found none, or operators dismissed it. It no longer lowers what is refundable. */
+    /** The money failed or came back, lookups found none, or operators dismissed it. It no longer lowers what is refundable. */
     REVERSED
 }

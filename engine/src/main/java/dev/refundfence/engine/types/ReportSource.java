@@ -2,7 +2,7 @@ package dev.refundfence.engine.types;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** How we learnt of an outflow. An observation comes only from a send, a look-up, an event or a settlement file. */
+/** How we learnt of an outflow. An observation comes only from a send, a lookup, an event or a settlement file. */
 public enum ReportSource implements LowerCaseEnum {
     SEND,
     LOOKUP,

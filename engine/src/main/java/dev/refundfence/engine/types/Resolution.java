@@ -11,9 +11,9 @@ public enum Resolution implements LowerCaseEnum {
     LOOK_UP_AGAIN,
     /** Send a refund that waits for approval. No operator chooses this: it is stored with the request, for an approver to confirm. */
     SEND,
-    /** Send the refund again, under the same idempotency key, or under a new one if the provider would only repeat its refusal. */
+    /** Send the refund again, under the same idempotency key, or under a new one if the provider would only repeat its rejection. */
     SEND_AGAIN,
-    /** The provider has refused a refund that takes money back from the payment's seller. Send it without that, under a new key. */
+    /** The provider has rejected a refund that takes money back from the payment's seller. Send it without that, under a new key. */
     SEND_WITHOUT_REVERSAL,
     /** External money has already paid the customer. The refund ends as paid another way. Any difference is a new refund. */
     ALREADY_PAID,

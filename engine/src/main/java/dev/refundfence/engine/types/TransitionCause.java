@@ -6,8 +6,8 @@ import dev.refundfence.core.LowerCaseEnum;
 public enum TransitionCause implements LowerCaseEnum {
     /** We accepted the request, stored the refund and reserved its amount. */
     ACCEPTED,
-    /** The request was refused at acceptance, and is stored as a failed refund. */
-    REFUSED,
+    /** The request was rejected at acceptance, and is stored as a failed refund. */
+    REJECTED,
     /** The requesting service declared that another system has already made this refund. */
     DECLARED,
     CLAIMED,

@@ -12,7 +12,7 @@ import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.batch.LineResult.Outcome.NEEDS_PERSON;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
-import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.REJECTED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.SKIPPED;
 import static dev.refundfence.engine.batch.LineWarning.MAY_BE_PAID;
 import static java.util.Map.entry;
@@ -57,7 +57,7 @@ class BatchCheckTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void two_tickets_under_one_key_are_refused_even_if_only_their_reason_or_metadata_tells_them_apart() {
+    void two_tickets_under_one_key_are_rejected_even_if_only_their_reason_or_metadata_tells_them_apart() {
         String order = shop.store.payment();
 
         long id = shop.checked(
@@ -102,13 +102,13 @@ class BatchCheckTest {
                 .containsExactly(
                         tuple(LineVerdict.READY, null),
                         tuple(LineVerdict.READY, null),
-                        tuple(LineVerdict.REFUSED, "exceeds_refundable"),
-                        tuple(LineVerdict.REFUSED, "payment_conflict"),
-                        tuple(LineVerdict.REFUSED, "payment_unknown"),
+                        tuple(LineVerdict.REJECTED, "exceeds_refundable"),
+                        tuple(LineVerdict.REJECTED, "payment_conflict"),
+                        tuple(LineVerdict.REJECTED, "payment_unknown"),
                         tuple(LineVerdict.NEEDS_CONFIRMATION, "may_be_paid"),
                         tuple(LineVerdict.DUPLICATE, null),
-                        tuple(LineVerdict.REFUSED, "key_repeated"),
-                        tuple(LineVerdict.REFUSED, "key_repeated"));
+                        tuple(LineVerdict.REJECTED, "key_repeated"),
+                        tuple(LineVerdict.REJECTED, "key_repeated"));
         assertThat(shop.reports.preview(id).totals())
                 .extracting(BatchReports.Total::lines, BatchReports.Total::amount)
                 .containsExactly(tuple(3, new Money(11_500, "EUR")));
@@ -159,7 +159,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_payment_that_cannot_be_read_is_retried_and_then_refuses_only_its_own_line() {
+    void a_payment_that_cannot_be_read_is_retried_and_then_rejects_only_its_own_line() {
         failReadsOf("debit-2"::equals);
         long id = shop.upload(ANN, linesForAll(3));
         shop.checkUploads();
@@ -173,7 +173,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void an_outage_refuses_at_most_ten_lines() {
+    void an_outage_rejects_at_most_ten_lines() {
         failReadsOf(any -> true);
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -185,7 +185,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_ready_line_shows_that_there_is_no_outage_so_that_more_than_ten_lines_can_be_refused() {
+    void a_ready_line_shows_that_there_is_no_outage_so_that_more_than_ten_lines_can_be_rejected() {
         failReadsOf(id -> !id.equals("debit-11"));
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -197,7 +197,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void lines_that_need_no_read_do_not_let_an_outage_refuse_more() {
+    void lines_that_need_no_read_do_not_let_an_outage_reject_more() {
         failReadsOf(any -> true);
         List<BatchLine.Request> lines = new ArrayList<>();
         for (BatchLine.Request forAll : linesForAll(12)) {
@@ -288,7 +288,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_refused_line_that_support_has_paid_in_parts_is_remembered_although_its_file_registered_the_payment() {
+    void a_rejected_line_that_support_has_paid_in_parts_is_remembered_although_its_file_registered_the_payment() {
         long first =
                 shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
         shop.start(first, CALLER);
@@ -312,7 +312,7 @@ class BatchCheckTest {
             @Override
             public PaymentResult readPayment(PaymentQuery query) {
                 return providerPaymentId.test(query.providerPaymentId())
-                        ? new PaymentResult(new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("status 500")))
+                        ? new PaymentResult(new PaymentRead.NoResponse(new ProviderOutcome.NotSent("status 500")))
                         : super.readPayment(query);
             }
         }));
@@ -335,8 +335,9 @@ class BatchCheckTest {
                         shop.start(id, CALLER),
                         shop.start(id, Actor.caller(new Caller("kiosk"))),
                         shop.batches.start(id, BOB, "another digest", Set.of())))
-                .extracting(answer -> ((Batches.Answer.Refused) answer).reason().word())
-                .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_differs");
+                .extracting(
+                        answer -> ((Batches.Answer.Rejected) answer).reason().word())
+                .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_mismatch");
         shop.runAndSend();
         assertThat(shop.sends()).isZero();
     }
@@ -349,7 +350,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();
-        assertThat(((Batches.Answer.Refused) answer).reason().word()).isEqualTo("author_removed");
+        assertThat(((Batches.Answer.Rejected) answer).reason().word()).isEqualTo("author_removed");
     }
 
     @Test
@@ -372,7 +373,7 @@ class BatchCheckTest {
         shop.approvalAbove = Map.of("EUR", 5_000L);
         long id = shop.checked(
                 CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
-        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
 
         shop.confirm(id, BOB);
         shop.runAndSend();
@@ -427,7 +428,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void all_is_refused_while_another_batch_reserves_a_part() {
+    void all_is_rejected_while_another_batch_reserves_a_part() {
         long wrong = shop.approved(List.of(carrying("wrong", "order-1", "debit-1", 450L)));
         shop.runWithoutSends();
 
@@ -435,7 +436,7 @@ class BatchCheckTest {
         shop.batches.cancel(wrong, ANN, "4.50 instead of 45.00");
         long later = shop.checked(ANN, List.of(line("later", "order-1", null)));
 
-        assertThat(shop.lines(early)).extracting(LineResult::code).containsExactly("balance_undecided");
+        assertThat(shop.lines(early)).extracting(LineResult::code).containsExactly("balance_reserved");
         assertThat(shop.lines(later)).extracting(LineResult::amount).containsExactly(new Money(10_000, "EUR"));
     }
 
@@ -484,7 +485,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void lines_of_one_payment_do_not_stop_each_other_even_after_a_refused_request() {
+    void lines_of_one_payment_do_not_stop_each_other_even_after_a_rejected_request() {
         String payment = shop.store.payment();
         shop.store.acceptances.accept(StoreFixture.request(payment, 20_000));
         long id = shop.checked(
@@ -497,7 +498,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_line_that_no_longer_fits_or_whose_payment_was_corrected_is_refused() {
+    void a_line_that_no_longer_fits_or_whose_payment_was_corrected_is_rejected() {
         String shrunk = shop.store.payment();
         String moved = shop.store.payment();
         long id = shop.approved(List.of(line("rest", shrunk, null), line("moved", moved, 100L)));
@@ -529,7 +530,7 @@ class BatchCheckTest {
         BatchLine.Request good = carrying("good", "order-1", "debit-1", null);
         long wrong = shop.approved(List.of(good, carrying("typo", "order-2", "debit-9", 15_000L)));
         shop.runAndSend();
-        assertThat(shop.outcomes(wrong)).containsOnly(entry(PAID, 1), entry(REFUSED, 1));
+        assertThat(shop.outcomes(wrong)).containsOnly(entry(PAID, 1), entry(REJECTED, 1));
 
         long corrected = shop.approved(List.of(good, carrying("typo", "order-2", "debit-2", 1_500L)));
         shop.runAndSend();

@@ -11,7 +11,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -38,23 +38,23 @@ class BatchFailuresTest {
     }
 
     @Test
-    void the_first_ten_wait_for_their_webhooks_and_six_refusals_pause_the_batch() {
+    void the_first_ten_wait_for_their_webhooks_and_six_rejections_pause_the_batch() {
         long id = shop.approved(tickets(11));
         send(1, 10, RECEIVED);
-        refuseByWebhook(1, 5);
+        rejectByWebhook(1, 5);
         assertThat(shop.batch(id))
                 .extracting(Batch::pause, Batch::acceptedLines)
                 .containsExactly(null, 10);
 
-        refuseByWebhook(6, 6);
+        rejectByWebhook(6, 6);
 
         assertThat(shop.batch(id))
                 .extracting(Batch::pause, Batch::note, Batch::acceptedLines)
-                .containsExactly(BatchPauseReason.MANY_FAILURES, "refusal_unclear", 10);
+                .containsExactly(BatchPauseReason.MANY_FAILURES, "decline_unclear", 10);
     }
 
     @Test
-    void that_wait_is_no_standstill_and_ends_after_five_minutes() {
+    void that_wait_is_no_stall_and_ends_after_five_minutes() {
         long id = shop.approved(tickets(11));
         send(1, 10, RECEIVED);
         shop.store.asOwner("UPDATE batches SET changed_at = changed_at - INTERVAL 1 HOUR, runner_until = changed_at");
@@ -80,14 +80,14 @@ class BatchFailuresTest {
     }
 
     @Test
-    void later_on_26_refusals_among_50_pause_the_batch_although_newer_refunds_have_no_answer_yet() {
+    void later_on_26_rejections_among_50_pause_the_batch_although_newer_refunds_have_no_answer_yet() {
         long id = shop.approved(tickets(95));
         send(1, 30, PAID);
         send(31, 80, RECEIVED);
-        refuseByWebhook(31, 55);
+        rejectByWebhook(31, 55);
         assertThat(shop.batch(id).pause()).isNull();
 
-        refuseByWebhook(56, 56);
+        rejectByWebhook(56, 56);
 
         assertThat(shop.batch(id).pause()).isEqualTo(BatchPauseReason.MANY_FAILURES);
     }
@@ -126,17 +126,17 @@ class BatchFailuresTest {
                 shop.runWithoutSends();
             }
             ProviderOutcome outcome = answer.apply(line);
-            shop.provider.answersNext(send -> new ProviderResult(outcome, new Reply(outcome.word(), null, "{}")));
+            shop.provider.answersNext(send -> new ProviderResult(outcome, new Response(outcome.word(), null, "{}")));
             shop.finish(shop.store.claim(shop.job("k-" + line)));
         }
         shop.runWithoutSends();
     }
 
-    private void refuseByWebhook(int firstLine, int lastLine) {
+    private void rejectByWebhook(int firstLine, int lastLine) {
         for (int line = firstLine; line <= lastLine; line++) {
             long job = shop.job("k-" + line);
             shop.store.evidenceArrived(
-                    job, new ProviderOutcome.Failed("pr-" + line, "not_found", ReviewReason.REFUSAL_UNCLEAR), true);
+                    job, new ProviderOutcome.Failed("pr-" + line, "not_found", ReviewReason.DECLINE_UNCLEAR), true);
             shop.finish(shop.store.claim(job));
         }
         shop.runWithoutSends();

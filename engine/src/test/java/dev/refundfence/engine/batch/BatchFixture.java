@@ -32,7 +32,7 @@ import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public final class BatchFixture implements AutoCloseable {
     static final Actor BOB = Actor.operator("bob");
     static final Actor CALLER = Actor.caller(SHOP);
 
-    // A provider that stores its refusals could not pay after a top-up.
+    // A provider that stores its rejections could not pay after a top-up.
     static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
             ProviderContract.Alphabet.LETTERS_AND_DIGITS,
             32,
@@ -234,7 +234,7 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     /** The call and the write of a claim, if it was granted. */
-    void finish(ClaimAnswer claim) {
+    void finish(ClaimResult claim) {
         if (claim.fence() != null) {
             call.make(claim.fence(), claim.refund().nextAction());
             writes.write(claim.fence());
@@ -272,7 +272,7 @@ public final class BatchFixture implements AutoCloseable {
         return lines;
     }
 
-    /** The code of a refused line, or the words of a line's warnings; null if it has neither. */
+    /** The code of a rejected line, or the words of a line's warnings; null if it has neither. */
     static String codeOrWarnings(LineResult line) {
         return line.code() != null || line.warnings().isEmpty() ? line.code() : LineWarning.join(line.warnings());
     }

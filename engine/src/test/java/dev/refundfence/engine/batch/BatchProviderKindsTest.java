@@ -22,7 +22,7 @@ import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ class BatchProviderKindsTest {
     // As at Adyen.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_top_up_pays_a_line_that_a_webhook_has_refused_unless_its_batch_is_cancelled(boolean isCancelled) {
+    void a_top_up_pays_a_line_that_a_webhook_has_rejected_unless_its_batch_is_cancelled(boolean isCancelled) {
         shop.sendTo(shop.provider, BatchFixture.CONTRACT.with(LookupPromise.NONE));
         long id = shop.approved(tickets(1));
         answerNext(new ProviderOutcome.Pending("pr-1", "received"));
@@ -70,7 +70,7 @@ class BatchProviderKindsTest {
         var queued = new ArrayList<SendRequest>();
         shop.provider.answersNext(send -> {
             queued.add(send);
-            return reply(new ProviderOutcome.Pending("re-" + send.providerKey(), "queued", true));
+            return response(new ProviderOutcome.Pending("re-" + send.providerKey(), "queued", true));
         });
         shop.finish(shop.store.claim(shop.job("k-1")));
         shop.batches.cancel(id, ANN, null);
@@ -108,10 +108,10 @@ class BatchProviderKindsTest {
     }
 
     private void answerNext(ProviderOutcome outcome) {
-        shop.provider.answersNext(send -> reply(outcome));
+        shop.provider.answersNext(send -> response(outcome));
     }
 
-    private static ProviderResult reply(ProviderOutcome outcome) {
-        return new ProviderResult(outcome, new Reply(outcome.word(), null, "{}"));
+    private static ProviderResult response(ProviderOutcome outcome) {
+        return new ProviderResult(outcome, new Response(outcome.word(), null, "{}"));
     }
 }

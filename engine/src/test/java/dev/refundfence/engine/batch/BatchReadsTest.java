@@ -22,7 +22,7 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.schema.Tables;
 import dev.refundfence.engine.types.BatchState;
@@ -66,7 +66,7 @@ class BatchReadsTest {
     private int requestsPerFind = 1;
     private long captured = 10_000;
     private Money refundLimit;
-    private Runnable beforeReply = () -> {};
+    private Runnable beforeResponse = () -> {};
 
     private final DashboardProvider provider = new DashboardProvider(ACCOUNT) {
         @Override
@@ -77,7 +77,7 @@ class BatchReadsTest {
         @Override
         public FoundPayment findPayment(String id) throws PaymentReadException {
             requests.add("find " + id);
-            beforeReply.run();
+            beforeResponse.run();
             if (!unanswered.isEmpty() && unanswered.remove(id)) {
                 throw new PaymentReadException(new NotSent("http_429"));
             }
@@ -107,7 +107,7 @@ class BatchReadsTest {
         askProvider();
         shop.requests = Thread::startVirtualThread;
         var allAreOpen = new Phaser(3);
-        beforeReply = allAreOpen::arriveAndAwaitAdvance;
+        beforeResponse = allAreOpen::arriveAndAwaitAdvance;
         List<BatchLine.Request> lines = new ArrayList<>(tickets(3));
         lines.add(carrying("parking", "order-1", "debit-1", 500L));
 
@@ -127,7 +127,7 @@ class BatchReadsTest {
                 .extracting(LineResult::verdict, BatchFixture::codeOrWarnings)
                 .containsExactly(
                         tuple(LineVerdict.ALREADY_REFUNDED, null),
-                        tuple(LineVerdict.REFUSED, "exceeds_refundable"),
+                        tuple(LineVerdict.REJECTED, "exceeds_refundable"),
                         tuple(LineVerdict.NEEDS_CONFIRMATION, "may_be_paid"),
                         tuple(LineVerdict.READY, null));
         assertThat(requests).hasSize(4);
@@ -179,9 +179,7 @@ class BatchReadsTest {
         long id = shop.checked(
                 ANN, List.of(carrying("all", "order-1", ACCOUNT, null), carrying("part", "order-1", ACCOUNT, 500L)));
 
-        assertThat(shop.lines(id))
-                .extracting(LineResult::code)
-                .containsExactly("balance_undecided", "balance_undecided");
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("balance_reserved", "balance_reserved");
     }
 
     @ParameterizedTest
@@ -197,7 +195,7 @@ class BatchReadsTest {
         long id = shop.checked(
                 ANN, List.of(carrying("a", "order-1", ACCOUNT, 3_000L), carrying("b", "order-1", ACCOUNT, 2_000L)));
 
-        assertThat(shop.lines(id).getLast().code()).isEqualTo("balance_undecided");
+        assertThat(shop.lines(id).getLast().code()).isEqualTo("balance_reserved");
     }
 
     @Test
@@ -214,7 +212,7 @@ class BatchReadsTest {
 
         long id = shop.checked(ANN, List.of(line("after", "order-1", null)));
 
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("balance_undecided");
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("balance_reserved");
     }
 
     @Test
@@ -243,10 +241,10 @@ class BatchReadsTest {
     private void deliverWebhook(DashboardProvider.Refund refund) {
         var inbox = new EvidenceInbox(shop.store.transactions);
         inbox.store(Reports.webhooks(LEDGER, ACCOUNT, false), provider.event(refund, DashboardProvider.Form.FULL));
-        shop.store.asOwner("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE next_look_up_at IS NOT NULL");
-        var lookUps = new OutflowLookUps(shop.store.transactions, Duration.ofHours(1));
-        WithoutTemporal.lookUpDue(
-                new OutflowCalls(lookUps, inbox, shop.providers), shop.store.transactions, LEDGER, ACCOUNT);
+        shop.store.asOwner("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6) WHERE next_lookup_at IS NOT NULL");
+        var lookups = new OutflowLookups(shop.store.transactions, Duration.ofHours(1));
+        WithoutTemporal.lookupDue(
+                new OutflowCalls(lookups, inbox, shop.providers), shop.store.transactions, LEDGER, ACCOUNT);
     }
 
     @Test
@@ -279,7 +277,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void a_capture_that_the_provider_does_not_show_is_refused_in_the_preview() {
+    void a_capture_that_the_provider_does_not_show_is_rejected_in_the_preview() {
         askProvider();
         captured = 4_500;
 
@@ -311,7 +309,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void all_is_refused_where_the_file_and_the_registration_differ_and_the_provider_cannot_say() {
+    void all_is_rejected_where_the_file_and_the_registration_differ_and_the_provider_cannot_say() {
         register("debit-1", 100_000);
 
         long id = shop.checked(ANN, List.of(carrying("all", "order-1", "debit-1", null)));
@@ -320,7 +318,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void one_refused_request_is_repeated_at_once_and_no_other() {
+    void one_rejected_request_is_repeated_at_once_and_no_other() {
         askProvider();
         unanswered.add("debit-1");
 

@@ -74,7 +74,7 @@ class BatchRecoveryTest {
 
         assertThat(shop.sends()).isZero();
         assertThat(shop.batch(notStarted).state()).isEqualTo(BatchState.CHECKED);
-        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
 
         shop.batches.resume(id, ANN);
         shop.runAndSend();

@@ -29,12 +29,12 @@ import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +112,7 @@ class BatchRunTest {
     }
 
     @Test
-    void a_line_for_all_and_a_single_request_agree_on_its_key_and_a_stale_request_under_another_is_refused() {
+    void a_line_for_all_and_a_single_request_agree_on_its_key_and_a_stale_request_under_another_is_rejected() {
         String payment = shop.store.payment();
         shop.approved(List.of(line("rest", payment, null)));
         shop.runAndSend();
@@ -122,9 +122,9 @@ class BatchRunTest {
         var stale = new ValidRefundRequest(
                 BatchFixture.key("other"), payment, new Money(3_000, "EUR"), none, null, false, 10_000L);
 
-        assertThat(shop.store.acceptances.accept(all)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(shop.store.acceptances.accept(all)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
         assertThat(shop.store.acceptances.accept(stale))
-                .hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_CHANGED);
+                .hasFieldOrPropertyWithValue("code", RejectionCode.BALANCE_CHANGED);
         assertThat(shop.lines(shop.checked(ANN, List.of(line("rest", payment, null), line("more", payment, null)))))
                 .extracting(LineResult::verdict)
                 .containsExactly(LineVerdict.KNOWN, LineVerdict.ALREADY_REFUNDED);
@@ -149,7 +149,7 @@ class BatchRunTest {
         long id = approvedAndPastItsTrial(tickets(30));
         limitTo(1);
         shop.runWithoutSends();
-        ClaimAnswer claimed = shop.store.claim(shop.job("k-11"));
+        ClaimResult claimed = shop.store.claim(shop.job("k-11"));
 
         shop.controls.change(LEDGER, Change.PAUSE, new AuditInfo("ann", "an incident"));
         shop.finish(claimed);
@@ -250,15 +250,15 @@ class BatchRunTest {
 
         shop.batches.pause(id, CALLER);
 
-        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
     }
 
     @Test
     void cancel_keeps_cancelling_until_all_refunds_have_ended() {
         long id = shop.approved(tickets(12));
         shop.runWithoutSends();
-        ClaimAnswer willBePaid = shop.store.claim(shop.job("k-1"));
-        ClaimAnswer willNotArrive = shop.store.claim(shop.job("k-2"));
+        ClaimResult willBePaid = shop.store.claim(shop.job("k-1"));
+        ClaimResult willNotArrive = shop.store.claim(shop.job("k-2"));
 
         shop.batches.cancel(id, ANN, "the festival takes place");
         shop.runWithoutSends();
@@ -275,11 +275,11 @@ class BatchRunTest {
     }
 
     @Test
-    void a_cancel_ends_the_refunds_whose_sends_paid_nothing_but_not_one_whose_reply_was_lost() {
+    void a_cancel_ends_the_refunds_whose_sends_paid_nothing_but_not_one_whose_response_was_lost() {
         long id = shop.approved(tickets(3));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
-        shop.provider.losesNextReply();
+        shop.provider.losesNextResponse();
         shop.runWithoutSends();
         List<String> keys = List.of("k-1", "k-2", "k-3");
         keys.forEach(key -> shop.finish(shop.store.claim(shop.job(key))));
@@ -346,7 +346,7 @@ class BatchRunTest {
     }
 
     @Test
-    void one_top_up_releases_the_refused_refund_and_resumes_the_batch() {
+    void one_top_up_releases_the_rejected_refund_and_resumes_the_batch() {
         long id = shop.approved(tickets(11));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();
@@ -382,7 +382,7 @@ class BatchRunTest {
     }
 
     @Test
-    void the_daily_limit_pauses_the_acceptance_before_its_last_tenth_and_refuses_no_line() {
+    void the_daily_limit_pauses_the_acceptance_before_its_last_tenth_and_rejects_no_line() {
         shop.dailyLimits = Map.of("EUR", 4_500L);
         long id = shop.approved(tickets(3));
         // One step, because a later one could fall on the next day.
@@ -399,7 +399,8 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
     }
 
-    private void declineNext(ProviderOutcome.Declined refusal) {
-        shop.provider.answersNext(send -> new ProviderGateway.ProviderResult(refusal, new Reply("400", null, "{}")));
+    private void declineNext(ProviderOutcome.Declined rejection) {
+        shop.provider.answersNext(
+                send -> new ProviderGateway.ProviderResult(rejection, new Response("400", null, "{}")));
     }
 }

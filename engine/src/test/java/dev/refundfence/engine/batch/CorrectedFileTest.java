@@ -13,7 +13,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
@@ -124,12 +124,12 @@ class CorrectedFileTest {
             refundedMinor[payment] += send.amount().minor();
             sends++;
             return new ProviderResult(
-                    new ProviderOutcome.Succeeded("re-" + sends), new Reply("DONE", send.amount(), "{}"));
+                    new ProviderOutcome.Succeeded("re-" + sends), new Response("DONE", send.amount(), "{}"));
         }
 
         @Override
         public ProviderResult lookUp(SendRequest send, ProviderContract.LookupWay way) {
-            throw new AssertionError("no reply was lost, but " + send.key() + " is looked up");
+            throw new AssertionError("no response was lost, but " + send.key() + " is looked up");
         }
 
         @Override

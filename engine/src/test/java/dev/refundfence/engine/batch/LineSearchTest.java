@@ -98,7 +98,7 @@ class LineSearchTest {
                         Status.CANCELLED,
                         Status.WITHDRAWN,
                         Status.NOT_CONFIRMED,
-                        Status.REFUSED,
+                        Status.REJECTED,
                         Status.LEFT_OUT,
                         Status.REPLACED);
     }
@@ -171,7 +171,7 @@ class LineSearchTest {
 
         FoundLine john = find(started(sameKey), 1);
 
-        assertThat(john.status()).isEqualTo(Status.REFUSED);
+        assertThat(john.status()).isEqualTo(Status.REJECTED);
         assertThat(john.hasOwnKey()).isFalse();
     }
 

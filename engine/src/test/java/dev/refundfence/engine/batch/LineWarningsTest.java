@@ -8,7 +8,7 @@ import static dev.refundfence.engine.batch.BatchFixture.CALLER;
 import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
-import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.REJECTED;
 import static dev.refundfence.engine.batch.LineWarning.KEY_USED;
 import static dev.refundfence.engine.batch.LineWarning.MAY_BE_PAID;
 import static dev.refundfence.engine.batch.LineWarning.REPEATS_LINE;
@@ -66,7 +66,7 @@ class LineWarningsTest {
         shop.confirm(id, BOB, Set.of(confirmed));
         shop.runAndSend();
 
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(REFUSED, 5));
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(REJECTED, 5));
         assertThat(shop.payouts(confirmed == KEY_USED ? "key_used:again" : confirmed.word()))
                 .isOne();
         assertThat(shop.sends()).isEqualTo(2);
@@ -108,10 +108,10 @@ class LineWarningsTest {
 
         shop.start(id, CALLER);
         assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Done.class);
-        assertThat(shop.confirm(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        assertThat(shop.confirm(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
         shop.runAndSend();
 
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(REFUSED, 2));
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(REJECTED, 2));
         assertThat(shop.sends()).isOne();
         assertThat(shop.reports.preview(id).totals())
                 .extracting(Total::amount)

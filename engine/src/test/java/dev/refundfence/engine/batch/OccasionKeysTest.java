@@ -52,7 +52,7 @@ class OccasionKeysTest {
                             line(key("show", "pi_2", "2"), byTicket, 500L),
                             line(key("parking", "pi_1", null), whole, 600L)));
 
-            var again = tuple(LineVerdict.REFUSED, LineResult.OCCASION_REFUNDED);
+            var again = tuple(LineVerdict.REJECTED, LineResult.OCCASION_REFUNDED);
             var payable = tuple(LineVerdict.NEEDS_CONFIRMATION, "may_be_paid");
             assertThat(shop.lines(second))
                     .extracting(LineResult::verdict, BatchFixture::codeOrWarnings)

@@ -19,14 +19,14 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
@@ -58,8 +58,8 @@ class PaymentIdsTest {
 
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(OK);
 
-        assertThat(request("too-much", "order-1", 7_001)).isInstanceOf(AcceptAnswer.Refused.class);
-        assertThat(request("small", "order-1", 500)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(request("too-much", "order-1", 7_001)).isInstanceOf(IntakeResult.Rejected.class);
+        assertThat(request("small", "order-1", 500)).isInstanceOf(IntakeResult.Accepted.class);
         assertThat(stored("order-1")).isEqualTo(stored("debit-1"));
         assertThat(stored("order-1").refundableMinor()).isEqualTo(6_500);
         assertThat(countPayments()).isOne();
@@ -70,7 +70,7 @@ class PaymentIdsTest {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
-        assertThat(request("ticket", "order-1", 3_000)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(request("ticket", "order-1", 3_000)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
         shop.runAndSend();
 
         assertThat(shop.sends()).isOne();
@@ -81,7 +81,7 @@ class PaymentIdsTest {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
-        assertThat(request("again", "order-1", 3_000)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(request("again", "order-1", 3_000)).isInstanceOf(IntakeResult.Accepted.class);
         shop.runAndSend();
 
         assertThat(shop.sends()).isOne();
@@ -360,8 +360,10 @@ class PaymentIdsTest {
         return code(registrations.register(payment(paymentId, providerPaymentId, euros(capturedMinor))));
     }
 
-    private static String code(RegisterAnswer answer) {
-        return answer instanceof RegisterAnswer.Refused refused ? refused.code().word() : OK;
+    private static String code(RegistrationResult answer) {
+        return answer instanceof RegistrationResult.Rejected rejected
+                ? rejected.code().word()
+                : OK;
     }
 
     private static ValidPaymentRequest payment(String paymentId, String providerPaymentId, Money captured) {
@@ -369,7 +371,7 @@ class PaymentIdsTest {
                 SHOP, paymentId, new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId), captured);
     }
 
-    private AcceptAnswer request(String key, String paymentId, long minor) {
+    private IntakeResult request(String key, String paymentId, long minor) {
         return requests.accept(StoreFixture.request(key, paymentId, euros(minor)), Requester.SHOP);
     }
 

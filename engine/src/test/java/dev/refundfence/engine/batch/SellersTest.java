@@ -19,10 +19,10 @@ import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.inbox.WebhookInbox;
 import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
@@ -35,15 +35,15 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
@@ -87,7 +87,7 @@ class SellersTest {
 
     SellersTest() throws IOException {
         fixture.providers = new Providers(Map.of(LEDGER, gateway));
-        // The rules reckon with short time-outs, so that no call could outlast the fixture's lease.
+        // The rules reckon with short timeouts, so that no call could outlast the fixture's lease.
         Duration second = Duration.ofSeconds(1);
         fixture.sendTo(gateway, gateway.contract().with(new ProviderContract.HttpLimits(second, second, 1)));
         IntStream.rangeClosed(1, 14).forEach(n -> stripe.captureDirectCharge(sellerOf(n), "pi_" + n, 10_000, "EUR", 0));
@@ -99,34 +99,34 @@ class SellersTest {
         "acct_typo, seller: acct_typo is not connected",
         "club, seller must be the id of a connected account"
     })
-    void a_wrong_seller_is_refused_with_the_field_and_the_fix(String seller, String message) {
-        assertThat(refusal(registrations.register(payment(1, seller)))).startsWith(message);
+    void a_wrong_seller_is_rejected_with_the_field_and_the_fix(String seller, String message) {
+        assertThat(rejection(registrations.register(payment(1, seller)))).startsWith(message);
         assertThat(store.payments.find(SHOP, "order-1")).isEmpty();
     }
 
     @Test
-    void a_provider_without_sellers_refuses_one() {
+    void a_provider_without_sellers_rejects_one() {
         var withoutSellers = new Registrations(store.transactions, fixture.provider.alone());
 
-        assertThat(refusal(withoutSellers.register(payment(1, CLUB))))
+        assertThat(rejection(withoutSellers.register(payment(1, CLUB))))
                 .isEqualTo("seller: ledger has no sellers; leave the field out");
     }
 
     @Test
     void a_wrong_seller_that_passes_in_an_outage_pays_nothing_and_its_correction_frees_the_refund() {
         stripe.failAtGateway(request -> true);
-        assertThat(ask(1, BAND)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(ask(1, BAND)).isInstanceOf(IntakeResult.Accepted.class);
         stripe.failAtGateway(request -> false);
         fixture.runAndSend();
         assertThat(store.rows.job(job(1)).getPendingReason()).contains("correct the seller");
 
-        assertThat(registrations.correct(payment(1, CLUB))).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(registrations.correct(payment(1, CLUB))).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         fixture.runAndSend();
 
         assertThat(stripe.paidOrPendingAmounts("pi_1")).containsExactly(1_500L);
         assertThat(ask(1, BAND))
                 .as("a late repeat of the first request")
-                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+                .isInstanceOf(IntakeResult.AlreadyAccepted.class);
     }
 
     @Test
@@ -135,11 +135,11 @@ class SellersTest {
         ask(1, CLUB);
         fixture.runAndSend();
 
-        assertThat(ask(1, CLUB)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(ask(1, BAND)).isInstanceOf(AcceptAnswer.Conflict.class);
-        assertThat(refusal(registrations.register(payment(1, null))))
+        assertThat(ask(1, CLUB)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
+        assertThat(ask(1, BAND)).isInstanceOf(IntakeResult.Conflict.class);
+        assertThat(rejection(registrations.register(payment(1, null))))
                 .startsWith("seller: the payment is registered with acct_club");
-        assertThat(refusal(registrations.correct(payment(1, null))))
+        assertThat(rejection(registrations.correct(payment(1, null))))
                 .startsWith("seller: a refund of this payment was sent");
     }
 
@@ -167,7 +167,7 @@ class SellersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"disconnects", "has its refunds queued", "has its refunds refused"})
+    @ValueSource(strings = {"disconnects", "has its refunds queued", "has its refunds rejected"})
     void a_seller_in_trouble_stops_no_other_line_of_a_batch_and_goes_on_afterwards(String trouble) {
         long batch = fixture.approved(lines());
         switch (trouble) {
@@ -199,7 +199,7 @@ class SellersTest {
     }
 
     @Test
-    void a_check_refuses_a_disconnected_sellers_lines_without_waiting_and_shows_no_balance_of_the_platform() {
+    void a_check_rejects_a_disconnected_sellers_lines_without_waiting_and_shows_no_balance_of_the_platform() {
         stripe.showBalance(1, "EUR");
         stripe.disconnect(CLUB);
 
@@ -216,27 +216,27 @@ class SellersTest {
     }
 
     @Test
-    void a_line_is_refused_if_its_payments_seller_was_corrected_after_the_check() {
+    void a_line_is_rejected_if_its_payments_seller_was_corrected_after_the_check() {
         registrations.register(payment(1, CLUB));
         long batch = fixture.approved(lines().subList(0, 1));
         registrations.correct(payment(1, null));
 
         fixture.runAndSend();
 
-        assertThat(fixture.lines(batch)).extracting(LineResult::outcome).containsExactly(LineResult.Outcome.REFUSED);
+        assertThat(fixture.lines(batch)).extracting(LineResult::outcome).containsExactly(LineResult.Outcome.REJECTED);
     }
 
     @Test
     void an_unanswered_send_stays_open_while_its_seller_is_disconnected() {
         ask(1, CLUB);
-        stripe.injectFaults("pi_1", Fault.REPLY_IS_LOST);
+        stripe.injectFaults("pi_1", Fault.RESPONSE_IS_LOST);
         fixture.runAndSend();
         stripe.disconnect(CLUB);
 
         makeAllDue();
 
         assertThat(store.rows.job(job(1)).getWaitsFor().word()).isEqualTo("seller_disconnected");
-        assertThat(store.cancels.cancel(BatchFixture.key("k-1"))).isInstanceOf(CancelAnswer.AlreadyBegun.class);
+        assertThat(store.cancels.cancel(BatchFixture.key("k-1"))).isInstanceOf(CancellationResult.AlreadySent.class);
         stripe.reconnect(CLUB);
         makeAllDue();
         assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.SUCCEEDED);
@@ -272,10 +272,10 @@ class SellersTest {
     void a_request_that_depends_on_a_disconnected_sellers_balance_keeps_its_key() {
         registrations.register(payment(1, CLUB));
         stripe.disconnect(CLUB);
-        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.PROVIDER_UNAVAILABLE);
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.PROVIDER_UNAVAILABLE);
 
         stripe.reconnect(CLUB);
-        assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(askForAll()).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @Test
@@ -285,13 +285,13 @@ class SellersTest {
         stripe.hideAmountRefunded("pi_1");
         var line = new BatchLine.Request(new OperationKey("rest"), "order-1", null, "EUR", null, null, Map.of());
 
-        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.BALANCE_RESERVED);
         assertThat(fixture.lines(fixture.checked(BatchFixture.CALLER, List.of(line))))
                 .extracting(LineResult::code)
-                .containsExactly("balance_undecided");
+                .containsExactly("balance_reserved");
 
         store.asOwner("UPDATE outflows SET counted_at = counted_at - INTERVAL 25 HOUR");
-        assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(askForAll()).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @ParameterizedTest
@@ -307,13 +307,13 @@ class SellersTest {
         stripe.refundInDashboard("pi_1", 2_500);
         stripe.leaveOutOfAmountRefunded("pi_1", 2_500);
 
-        assertThat(checkLineForAll("unregistered").code()).isEqualTo("balance_undecided");
+        assertThat(checkLineForAll("unregistered").code()).isEqualTo("balance_reserved");
         registrations.register(payment(1, CLUB));
-        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
-        assertThat(checkLineForAll("registered").code()).isEqualTo("balance_undecided");
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.BALANCE_RESERVED);
+        assertThat(checkLineForAll("registered").code()).isEqualTo("balance_reserved");
 
         stripe.leaveOutOfAmountRefunded("pi_1", 0);
-        assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(askForAll()).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @ParameterizedTest
@@ -324,7 +324,7 @@ class SellersTest {
         stripe.refundByOtherSystemAgo("pi_1", 2_500, Duration.ofHours(hours));
         stripe.leaveOutOfAmountRefunded("pi_1", 2_500);
 
-        assertThat("balance_undecided".equals(checkLineForAll("rest").code())).isEqualTo(isUndecided);
+        assertThat("balance_reserved".equals(checkLineForAll("rest").code())).isEqualTo(isUndecided);
     }
 
     private LineResult checkLineForAll(String key) {
@@ -340,18 +340,18 @@ class SellersTest {
         stripe.refundInDashboard("pi_1", 2_500);
         stripe.hideAmountRefunded("pi_1");
 
-        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.BALANCE_RESERVED);
     }
 
     @ParameterizedTest
     @CsvSource({"8, 8, RUNNING, 14", "2, 14, PAUSED, 10", "14, 14, PAUSED, 10"})
-    void refusals_pause_a_batch_unless_they_are_of_one_seller_among_several(
-            int linesEach, int refused, BatchState state, int accepted) {
+    void rejections_pause_a_batch_unless_they_are_of_one_seller_among_several(
+            int linesEach, int rejected, BatchState state, int accepted) {
         IntFunction<String> seller = n -> "acct_organiser" + (n - 1) / linesEach;
         IntStream.rangeClosed(1, 14)
                 .forEach(n -> stripe.captureDirectCharge(seller.apply(n), "pi_" + n, 10_000, "EUR", 0));
         long batch = fixture.approved(lines(seller));
-        IntStream.rangeClosed(1, refused).forEach(n -> stripe.refuseNext("pi_" + n, "\"code\":\"account_closed\""));
+        IntStream.rangeClosed(1, rejected).forEach(n -> stripe.rejectNext("pi_" + n, "\"code\":\"account_closed\""));
 
         fixture.runAndSend();
 
@@ -360,7 +360,7 @@ class SellersTest {
                 .containsExactly(state, accepted);
     }
 
-    private AcceptAnswer askForAll() {
+    private IntakeResult askForAll() {
         var request = new ValidRefundRequest(
                 BatchFixture.key("all"),
                 "order-1",
@@ -402,7 +402,7 @@ class SellersTest {
         deliver(refundedTotal(CLUB, "pi_3", 400));
 
         assertThat(List.of("order-1", "order-2"))
-                .map(id -> store.payments.find(SHOP, id).orElseThrow().outsideMinor())
+                .map(id -> store.payments.find(SHOP, id).orElseThrow().externalMinor())
                 .containsExactly(100L, 0L);
         assertThat(orphans()).containsExactly(BAND + " pi_1", CLUB + " pi_2", CLUB + " pi_3");
     }
@@ -418,8 +418,8 @@ class SellersTest {
         assertThat(store.rows.dueOutflows(LEDGER, ACCOUNT)).isEmpty();
 
         deliver(thinEvent(CLUB, refund));
-        var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
-        new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), fixture.providers)
+        var lookups = new OutflowLookups(store.transactions, Duration.ofHours(1));
+        new OutflowCalls(lookups, new EvidenceInbox(store.transactions), fixture.providers)
                 .lookUp(LEDGER, store.rows.outflow(refund).getId());
         assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.RETURNED);
     }
@@ -476,7 +476,11 @@ class SellersTest {
                 .store(
                         webhooks(),
                         new ProviderEvent(
-                                "evt_1", about, send -> copied.outcome(), new Reply("succeeded", null, "{}"), copied));
+                                "evt_1",
+                                about,
+                                send -> copied.outcome(),
+                                new Response("succeeded", null, "{}"),
+                                copied));
 
         assertThat(new OrphanMatcher(store.transactions).matchNext(10)).isZero();
         assertThat(store.rows.observations(job(1))).isEmpty();
@@ -497,7 +501,7 @@ class SellersTest {
         lowBalances.releaseToppedUp(100);
     }
 
-    /** Twice, because a resend may only get Stripe's stored refusal. */
+    /** Twice, because a resend may only get Stripe's stored rejection. */
     private void makeAllDue() {
         for (int round = 0; round < 2; round++) {
             store.rows.execute(
@@ -506,7 +510,7 @@ class SellersTest {
         }
     }
 
-    private AcceptAnswer ask(int number, String seller) {
+    private IntakeResult ask(int number, String seller) {
         var request = new ValidRefundRequest(
                 BatchFixture.key("k-" + number),
                 "order-" + number,
@@ -549,7 +553,7 @@ class SellersTest {
         return payment <= 8 ? CLUB : BAND;
     }
 
-    private static String refusal(RegisterAnswer answer) {
-        return ((RegisterAnswer.Refused) answer).message();
+    private static String rejection(RegistrationResult answer) {
+        return ((RegistrationResult.Rejected) answer).message();
     }
 }

@@ -8,7 +8,7 @@ import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -174,7 +174,8 @@ class SeveralFilesTest {
     void line_that_shares_its_key_cannot_be_withdrawn() {
         long id = shop.approved(List.of(ticket("k-1", 4_500L), carrying("k-1", "order-2", "debit-2", 3_000L)));
 
-        assertThat(withdrawals.withdrawLine(id, 1, "ann", "took a voucher")).isInstanceOf(CancelAnswer.NotFound.class);
+        assertThat(withdrawals.withdrawLine(id, 1, "ann", "took a voucher"))
+                .isInstanceOf(CancellationResult.NotFound.class);
 
         shop.runAndSend();
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);

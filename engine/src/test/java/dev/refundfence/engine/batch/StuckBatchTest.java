@@ -7,14 +7,14 @@ import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.report.Standstills;
+import dev.refundfence.engine.report.Stalls;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A batch that cannot go on is a standstill, blocks no other batch, and goes on by itself when its cause is removed. */
+/** A batch that cannot go on is a stall, blocks no other batch, and goes on by itself when its cause is removed. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -117,7 +117,7 @@ class StuckBatchTest {
     }
 
     private List<Long> stuck() {
-        return new Standstills(shop.store.transactions, StoreFixture::account, () -> null)
+        return new Stalls(shop.store.transactions, StoreFixture::account, () -> null)
                 .check()
                 .stuckBatches();
     }

@@ -11,7 +11,7 @@ import static dev.refundfence.engine.batch.BatchFixture.key;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
-import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.REJECTED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.SKIPPED;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,8 +56,8 @@ class UnpaidLinesTest {
                 .extracting(LineResult::key)
                 .startsWith("k-1:again")
                 .endsWith("k-10:again", "k-11");
-        assertThat(shop.start(again, ANN)).isInstanceOf(Batches.Answer.Refused.class);
-        assertThat(shop.start(again, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        assertThat(shop.start(again, ANN)).isInstanceOf(Batches.Answer.Rejected.class);
+        assertThat(shop.start(again, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
         shop.start(again, BOB);
         shop.runAndSend();
         assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 11));
@@ -124,7 +124,7 @@ class UnpaidLinesTest {
         long corrected = shop.approved(tickets(12));
         shop.runAndSend();
 
-        assertThat(shop.outcomes(corrected)).containsOnly(entry(PAID, 11), entry(REFUSED, 1));
+        assertThat(shop.outcomes(corrected)).containsOnly(entry(PAID, 11), entry(REJECTED, 1));
         assertThat(shop.sends()).isEqualTo(12);
         assertThat(shop.batches.listWithUnhandledLines(10))
                 .as("the customer who got only 4.50")
@@ -239,7 +239,7 @@ class UnpaidLinesTest {
                 .containsExactly(tuple(key + ":again", new Money(9_000, "EUR"), PAID));
         assertThat(shop.lines(shop.checked(ANN, List.of(line(key, "order-1", null), line("b", "order-1", 1L)))))
                 .extracting(LineResult::verdict)
-                .containsExactly(LineVerdict.KNOWN, LineVerdict.REFUSED);
+                .containsExactly(LineVerdict.KNOWN, LineVerdict.REJECTED);
     }
 
     @Test
@@ -262,7 +262,7 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         shop.decline("k-1");
 
-        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Refused.class);
+        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Rejected.class);
 
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
     }
@@ -300,7 +300,7 @@ class UnpaidLinesTest {
     void an_author_cannot_approve_her_lines_after_a_colleague_has_checked_them_again() {
         long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), BOB);
 
-        assertThat(shop.start(again, ANN)).hasFieldOrPropertyWithValue("reason", Batches.RefusalReason.OWN_BATCH);
+        assertThat(shop.start(again, ANN)).hasFieldOrPropertyWithValue("reason", Batches.RejectionReason.OWN_BATCH);
         assertThat(shop.start(again, BOB)).isInstanceOf(Batches.Answer.Done.class);
     }
 
@@ -312,12 +312,13 @@ class UnpaidLinesTest {
                         shop.batches.checkAgain(id, CALLER),
                         shop.batches.checkAgain(id, Batches.Actor.operator("removed")),
                         shop.batches.checkAgain(id, ANN)))
-                .extracting(answer -> ((Batches.Answer.Refused) answer).reason().word())
+                .extracting(
+                        answer -> ((Batches.Answer.Rejected) answer).reason().word())
                 .containsExactly("not_allowed", "not_allowed", "wrong_state");
     }
 
     @Test
-    void unpaid_lines_are_counted_and_copied_across_chunks_and_an_erased_one_is_refused() {
+    void unpaid_lines_are_counted_and_copied_across_chunks_and_an_erased_one_is_rejected() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(1));
         IntStream.range(0, 501).forEach(n -> lines.add(line("unknown-" + n, "no-such-order", 100L)));
         long id = shop.checked(CALLER, lines);

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -53,13 +53,16 @@ class WithdrawalsTest {
         }
         shop.batches.pause(id, ANN);
 
-        CancelAnswer answer = switch (way) {
+        CancellationResult answer = switch (way) {
             case CALLER_BY_KEY -> withdrawals.cancel(key("k-1"));
             case OPERATOR_BY_KEY -> withdrawals.cancelAsOperator(key("k-1"), "ann");
             case OPERATOR_BY_LINE -> withdrawals.withdrawLine(id, 1, "ann", "took a voucher");
         };
         assertThat(answer)
-                .isInstanceOf(isSubmitted ? CancelAnswer.Cancelled.class : CancelAnswer.CancelledBeforeRequest.class);
+                .isInstanceOf(
+                        isSubmitted
+                                ? CancellationResult.Cancelled.class
+                                : CancellationResult.CancelledBeforeRequest.class);
         assertThat(shop.outcomes(id)).containsEntry(WITHDRAWN, 1);
         shop.batches.resume(id, ANN);
         shop.runAndSend();
@@ -166,7 +169,7 @@ class WithdrawalsTest {
         shop.start(shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN), BOB);
         shop.runAndSend();
 
-        assertThat(withdrawals.cancel(key("k-1"))).isInstanceOf(CancelAnswer.Closed.class);
+        assertThat(withdrawals.cancel(key("k-1"))).isInstanceOf(CancellationResult.Closed.class);
         assertThat(shop.payouts("k-1:again")).isOne();
     }
 
@@ -174,7 +177,7 @@ class WithdrawalsTest {
     void operator_cannot_withdraw_what_no_file_lists() {
         long id = shop.approved(tickets(1));
 
-        assertThat(withdrawals.cancelAsOperator(key("k-2"), "ann")).isInstanceOf(CancelAnswer.NotFound.class);
-        assertThat(withdrawals.withdrawLine(id, 2, "ann", "a typo")).isInstanceOf(CancelAnswer.NotFound.class);
+        assertThat(withdrawals.cancelAsOperator(key("k-2"), "ann")).isInstanceOf(CancellationResult.NotFound.class);
+        assertThat(withdrawals.withdrawLine(id, 2, "ann", "a typo")).isInstanceOf(CancellationResult.NotFound.class);
     }
 }

@@ -15,7 +15,7 @@ import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -183,7 +183,7 @@ class DisputesTest {
                 new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);
         long before = selects(session);
         assertThat(claims.claim(request.key(), UUID.randomUUID(), null).result())
-                .isEqualTo(ClaimAnswer.Result.CLAIMED);
+                .isEqualTo(ClaimResult.Result.CLAIMED);
         return selects(session) - before;
     }
 

@@ -11,7 +11,7 @@ import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents.UndeliveredEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +41,7 @@ class OutflowsTest {
 
         assertThat(balance().refundableMinor()).isEqualTo(7_000);
         assertThat(store.acceptances.accept(StoreFixture.request(payment, 7_001)))
-                .isNotInstanceOf(AcceptAnswer.Accepted.class);
+                .isNotInstanceOf(IntakeResult.Accepted.class);
 
         prove(Status.FAILED, new Money(3_000, "EUR"));
 
@@ -80,14 +80,14 @@ class OutflowsTest {
     void hints_only_raise_the_amount_and_a_proof_sets_it() {
         hint(new Money(3_000, "EUR"));
         hint(new Money(1_000, "EUR"));
-        assertThat(balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(balance().externalMinor()).isEqualTo(3_000);
 
         hint(new Money(4_000, "EUR"));
-        assertThat(balance().outsideMinor()).isEqualTo(4_000);
+        assertThat(balance().externalMinor()).isEqualTo(4_000);
 
         prove(Status.SUCCEEDED, new Money(2_000, "EUR"));
         hint(new Money(5_000, "EUR"));
-        assertThat(balance().outsideMinor()).isEqualTo(2_000);
+        assertThat(balance().externalMinor()).isEqualTo(2_000);
     }
 
     @Test

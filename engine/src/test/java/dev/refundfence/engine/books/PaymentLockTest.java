@@ -8,7 +8,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +38,7 @@ class PaymentLockTest {
     @Test
     void claim_waits_for_the_payment_and_holds_no_lock_on_its_refund_meanwhile() {
         long job = store.accepted();
-        CompletableFuture<ClaimAnswer> claim = store.transactions.write(sql -> {
+        CompletableFuture<ClaimResult> claim = store.transactions.write(sql -> {
             lockPaymentOf(sql, job);
             var waiting = CompletableFuture.supplyAsync(() -> store.claim(job), Thread::startVirtualThread);
             Blocked.untilWaiting(store, waiting);
@@ -48,11 +48,11 @@ class PaymentLockTest {
             return waiting;
         });
 
-        assertThat(claim.join().result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(claim.join().result()).isEqualTo(ClaimResult.Result.CLAIMED);
     }
 
     @Test
-    void late_reply_waits_for_the_payment_and_holds_no_lock_on_its_refund_meanwhile() {
+    void late_response_waits_for_the_payment_and_holds_no_lock_on_its_refund_meanwhile() {
         Fence late = store.sending();
         store.takenOver(late);
         var stored = store.transactions.write(sql -> {

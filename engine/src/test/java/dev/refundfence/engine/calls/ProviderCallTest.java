@@ -58,7 +58,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void send_is_made_once_and_its_reply_is_stored_before_it_is_reported() {
+    void send_is_made_once_and_its_response_is_stored_before_it_is_reported() {
         Fence fence = store.held();
         ProviderOutcome report = worker.send(fence);
         assertThat(report).isInstanceOf(Succeeded.class);
@@ -67,7 +67,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void reply_for_a_refund_that_the_database_has_lost_counts_on_its_payment() {
+    void response_for_a_refund_that_the_database_has_lost_counts_on_its_payment() {
         Fence fence = store.held();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         provider.answersNext(send -> {
@@ -75,15 +75,15 @@ class ProviderCallTest {
             return provider.carryOut(send);
         });
         ProviderOutcome heard = worker.send(fence);
-        assertThat(store.payments.outsideMoney(StoreFixture.SHOP, payment, 10))
+        assertThat(store.payments.externalMoney(StoreFixture.SHOP, payment, 10))
                 .extracting(entry -> entry.outflow().reference())
                 .containsExactly(heard.namedRefundId());
     }
 
     @Test
-    void a_missing_reply_leaves_no_observation_only_the_attempts_outcome() {
+    void a_missing_response_leaves_no_observation_only_the_attempts_outcome() {
         Fence fence = store.held();
-        provider.losesNextReply();
+        provider.losesNextResponse();
         assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
         assertThat(store.rows.observations(fence.jobId())).isEmpty();
         assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
@@ -128,7 +128,7 @@ class ProviderCallTest {
         Fence fence = store.held();
         line.loseNextAnswerTo("commit");
         assertThatThrownBy(() -> worker.send(fence)).isInstanceOf(CommitUnknownException.class);
-        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNotNull();
     }
@@ -137,11 +137,11 @@ class ProviderCallTest {
     void copy_of_the_same_execution_does_not_call() {
         Fence fence = store.held();
         try (Paused<ProviderOutcome> first = Paused.at(PausePoint.BEFORE_REQUEST, () -> worker.send(fence))) {
-            assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
+            assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
             assertThat(provider.requests()).isEmpty();
             first.goOn();
         }
-        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
         assertThat(provider.requests()).hasSize(1);
     }
 
@@ -156,9 +156,9 @@ class ProviderCallTest {
     }
 
     @Test
-    void late_reply_of_a_superseded_holder_is_kept() {
+    void late_response_of_a_superseded_holder_is_kept() {
         Fence old = store.held();
-        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.REPLY_RECEIVED, () -> worker.send(old))) {
+        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.RESPONSE_RECEIVED, () -> worker.send(old))) {
             store.takenOver(old);
             late.goOn();
         }
@@ -167,33 +167,34 @@ class ProviderCallTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("refusals")
+    @MethodSource("rejections")
     void call_that_may_not_begin_sends_nothing_and_reports(Supplier<Fence> arranged, ProviderOutcome report) {
         Fence fence = arranged.get();
         assertThat(worker.send(fence)).isEqualTo(report);
         assertThat(provider.requests()).isEmpty();
     }
 
-    static Stream<Arguments> refusals() {
+    static Stream<Arguments> rejections() {
         return Stream.of(
-                refusal("superseded", () -> superseded(), null),
-                refusal("already begun", () -> store.sending(), new Unknown("already_begun")),
-                refusal(
+                rejection("superseded", () -> superseded(), null),
+                rejection("already begun", () -> store.sending(), new Unknown("already_sent")),
+                rejection(
                         "key too old",
                         ProviderCallTest::withAnOldKey,
                         new NotSent(StopReason.LOOK_UP_FIRST, "the provider may have forgotten the key", null)),
-                refusal("paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_refused", null)),
-                refusal(
+                rejection(
+                        "paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_rejected", null)),
+                rejection(
                         "disputed",
                         () -> disputed(),
                         new NotSent(StopReason.DISPUTED, "the payment is disputed", null)),
-                refusal(
+                rejection(
                         "lease too short",
                         () -> nearlyOver(),
                         new NotSent(StopReason.STALLED, "the lease would end during the call", null)));
     }
 
-    private static Arguments refusal(String name, Supplier<Fence> arranged, ProviderOutcome report) {
+    private static Arguments rejection(String name, Supplier<Fence> arranged, ProviderOutcome report) {
         return Arguments.of(Named.of(name, arranged), report);
     }
 
@@ -212,7 +213,7 @@ class ProviderCallTest {
 
     private static Fence paused() {
         Fence fence = store.held();
-        store.rows.pauseSends("credentials_refused");
+        store.rows.pauseSends("credentials_rejected");
         return fence;
     }
 
@@ -243,13 +244,13 @@ class ProviderCallTest {
     }
 
     @Test
-    void refused_credentials_pause_the_providers_sends_and_nothing_else_does() {
+    void rejected_credentials_pause_the_providers_sends_and_nothing_else_does() {
         ProviderControls switches = new ProviderControls(store.transactions);
         provider.answersNext(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
         worker.send(store.held());
         assertThat(switches.get(StoreFixture.LEDGER).sendsPaused()).isFalse();
-        provider.answersNext(send -> ScriptedGateway.silence(new NotSent(StopReason.CREDENTIALS_REFUSED)));
+        provider.answersNext(send -> ScriptedGateway.silence(new NotSent(StopReason.CREDENTIALS_REJECTED)));
         worker.send(store.held());
-        assertThat(switches.get(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_refused");
+        assertThat(switches.get(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_rejected");
     }
 }

@@ -13,8 +13,8 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
@@ -46,13 +46,13 @@ public final class ScriptedGateway implements ProviderGateway {
         return movements.stream().filter(providerKey::equals).count();
     }
 
-    /** Scripts the result of the next call, send or look-up. */
+    /** Scripts the result of the next call, send or lookup. */
     public void answersNext(Function<SendRequest, ProviderResult> answer) {
         script.add(answer);
     }
 
-    /** The next send is executed, and its reply is lost. */
-    public void losesNextReply() {
+    /** The next send is executed, and its response is lost. */
+    public void losesNextResponse() {
         answersNext(send -> {
             var lost = carryOut(send);
             return silence(new Unknown("cut_after_" + lost.outcome().word()));
@@ -122,7 +122,8 @@ public final class ScriptedGateway implements ProviderGateway {
 
     private static ProviderResult done(SendRequest send) {
         return new ProviderResult(
-                new Succeeded("re-" + send.providerKey()), new Reply("DONE", send.amount(), "{\"status\":\"DONE\"}"));
+                new Succeeded("re-" + send.providerKey()),
+                new Response("DONE", send.amount(), "{\"status\":\"DONE\"}"));
     }
 
     @Override
@@ -153,7 +154,7 @@ public final class ScriptedGateway implements ProviderGateway {
                 send,
                 asked -> movements(asked.providerKey().value()) > 0
                         ? done(asked)
-                        : new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
+                        : new ProviderResult(new NotFound("by_key"), new Response("404", null, "{}")));
     }
 
     private ProviderResult answer(SendRequest send, Function<SendRequest, ProviderResult> usual) {

@@ -13,7 +13,7 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -54,7 +54,7 @@ class UnstoredResultTest {
         Fence old = sentIntoAnOutage(provider::carryOut);
         Fence newest = store.takenOver(old);
         line.refuseConnections(0);
-        assertThat(worker.write(old)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(worker.write(old)).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(worker.lookUpAndWrite(newest).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(provider.requests()).hasSize(1);
     }
@@ -83,7 +83,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void not_sent_is_kept_too_so_that_no_look_up_is_needed() {
+    void not_sent_is_kept_too_so_that_no_lookup_is_needed() {
         Fence fence = sentIntoAnOutage(send -> ScriptedGateway.silence(new NotSent("connection_refused")));
         line.refuseConnections(0);
         assertThat(worker.write(fence).refund().nextAction()).isEqualTo(SEND);

@@ -17,8 +17,8 @@ public final class WithoutTemporal {
         call.make(fence, kind);
     }
 
-    /** Makes the account's due look-ups and reads, as the dispatcher does, until none is due or the provider turns us away. */
-    public static void lookUpDue(OutflowCalls calls, Transactions transactions, String provider, String account) {
+    /** Makes the account's due lookups and reads, as the dispatcher does, until none is due or the provider turns us away. */
+    public static void lookupDue(OutflowCalls calls, Transactions transactions, String provider, String account) {
 
         for (int round = 0; round < 100; round++) {
             List<Long> due = new Rows(transactions).dueOutflows(provider, account);
@@ -31,6 +31,6 @@ public final class WithoutTemporal {
                 return;
             }
         }
-        throw new AssertionError("an outflow is still due after a hundred look-ups");
+        throw new AssertionError("an outflow is still due after a hundred lookups");
     }
 }

@@ -13,9 +13,9 @@ import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -48,7 +48,7 @@ public final class Worker {
     }
 
     /** Claims without a rate limit. */
-    public ClaimAnswer claim(RefundKey key, UUID claimId) {
+    public ClaimResult claim(RefundKey key, UUID claimId) {
         return claims.claim(key, claimId, null);
     }
 
@@ -62,24 +62,24 @@ public final class Worker {
     }
 
     /** Ends the claim as the workflow does after a call that has failed or timed out. */
-    public WriteAnswer write(Fence fence) {
+    public WriteResult write(Fence fence) {
         return write(fence, Verdict.RESCHEDULE);
     }
 
-    private WriteAnswer write(Fence fence, Verdict first) {
+    private WriteResult write(Fence fence, Verdict first) {
         return ClosingSteps.follow(first, verdict -> steps.write(fence, verdict));
     }
 
-    public WriteAnswer sendAndWrite(Fence fence) {
+    public WriteResult sendAndWrite(Fence fence) {
         return callAndWrite(fence, NextAction.SEND);
     }
 
-    public WriteAnswer lookUpAndWrite(Fence fence) {
+    public WriteResult lookUpAndWrite(Fence fence) {
         return callAndWrite(fence, NextAction.RECONCILE);
     }
 
-    private WriteAnswer callAndWrite(Fence fence, NextAction kind) {
+    private WriteResult callAndWrite(Fence fence, NextAction kind) {
         Verdict verdict = steps.call(fence, kind).verdict();
-        return verdict == Verdict.SUPERSEDED ? WriteAnswer.SUPERSEDED : write(fence, verdict);
+        return verdict == Verdict.SUPERSEDED ? WriteResult.SUPERSEDED : write(fence, verdict);
     }
 }

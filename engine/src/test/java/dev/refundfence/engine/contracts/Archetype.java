@@ -13,13 +13,13 @@ import java.util.Map;
 
 /** Typical kinds of provider. Whatever a kind does not set is as in {@link ProviderContract#NO_GUARANTEES}. */
 public enum Archetype {
-    REPLAYS_EVERY_ANSWER(
+    REPLAYS_EVERY_RESPONSE(
             "a key that replays every answer",
-            key(Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER)
+            key(Duration.ofHours(24), Resend.REPLAYS_EVERY_RESPONSE)
                     .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
                     .with(terms(false))),
-    STORES_NO_REFUSALS(
-            "a key that does not store refusals",
+    STORES_NO_REJECTIONS(
+            "a key that does not store rejections",
             key(Duration.ofHours(24), Resend.REPLAYS_ACCEPTED)
                     .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
                     .with(terms(false))),
@@ -34,15 +34,15 @@ public enum Archetype {
                     .with(soon(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
                     .with(terms(false))),
     LISTS_ONLY_AND_LATE(
-            "look-up by list only, and late; the key's life is not published",
+            "lookup by list only, and late; the key's life is not published",
             key(Duration.ZERO, Resend.REPLAYS_ACCEPTED)
                     .with(LookupPromise.by(LookupWay.LIST_BY_PAYMENT))
                     .with(terms(false))),
     WEBHOOK_ONLY(
             "reports results by webhook only",
             key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true))),
-    NEITHER_KEY_NOR_LOOK_UP("neither key nor look-up", ProviderContract.NO_GUARANTEES),
-    RETURNS("refunds may be returned", REPLAYS_EVERY_ANSWER.contract);
+    NEITHER_KEY_NOR_LOOKUP("neither key nor lookup", ProviderContract.NO_GUARANTEES),
+    RETURNS("refunds may be returned", REPLAYS_EVERY_RESPONSE.contract);
 
     private final String description;
 

@@ -101,7 +101,7 @@ class ArchetypePropertyTest {
                 case Decision.PaidByChargeback paid ->
                     throw new AssertionError("no generated history has a lost dispute");
                 case Decision.Complete complete -> assertThat(movements).isEqualTo(1);
-                case Decision.Fail refusal ->
+                case Decision.Fail rejection ->
                     assertThat(provider.isStillMoved()).isFalse();
                 case Decision.ManualReview review ->
                     assertThat(review.why().text()).isNotEmpty();
@@ -109,7 +109,7 @@ class ArchetypePropertyTest {
             }
         }
 
-        /** All time limits in sequence, plus a last round of look-ups and time in flight. */
+        /** All time limits in sequence, plus a last round of lookups and time in flight. */
         Duration latestEnd() {
             return contract.timeLimits()
                     .pendingFor()
@@ -146,7 +146,7 @@ class ArchetypePropertyTest {
                 return new Unknown("look_up_first");
             }
             ProviderOutcome outcome = action == SEND ? provider.send(now) : provider.lookUp(now);
-            // Only a reply becomes an observation, and a worker may die before it stores its call result.
+            // Only a response becomes an observation, and a worker may die before it stores its call result.
             boolean reported = !(outcome instanceof Unknown) || random.nextBoolean();
             history.called(action, now, reported ? outcome.word() : null);
             if (!(outcome instanceof Unknown || outcome instanceof ProviderOutcome.NotSent)) {

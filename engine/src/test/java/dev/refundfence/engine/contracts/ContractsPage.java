@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code docs/reference/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost reply. */
+/** The text of {@code docs/reference/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost response. */
 public final class ContractsPage {
 
     static final String REWRITE = "./refunds test -pl engine -am -Dtest=ContractsPageTest -Drefunds.rewrite-docs=true";
@@ -56,14 +56,14 @@ public final class ContractsPage {
             **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
             minutes. A pending refund is polled at the `polling` delays for `pending-for`. After either limit the refund goes to review.
             While `webhook-secrets` is set, a webhook ends the wait, and the longer delays of `polling-with-webhooks` only make up for a lost one.
-            Look-ups that confirm absence lead to a resend or a review instead, as the second table shows. A provider without look-ups gets a resend instead, if its key allows one.
+            Lookups that confirm absence lead to a resend or a review instead, as the second table shows. A provider without lookups gets a resend instead, if its key allows one.
 
             %s
 
-            ## After a lost reply
+            ## After a lost response
 
-            A send began and no reply arrived. If a look-up finds the refund, its status decides. The table shows what happens if no
-            look-up finds it and no webhook arrives, computed by running the policy on each contract. The rows after the shipped
+            A send began and no response arrived. If a lookup finds the refund, its status decides. The table shows what happens if no
+            lookup finds it and no webhook arrives, computed by running the policy on each contract. The rows after the shipped
             providers are the kinds of provider that the policy is tested against.
 
             | provider | what happens |
@@ -71,17 +71,17 @@ public final class ContractsPage {
             %s
             %s
             """.formatted(
-                        REWRITE,
-                        SHIPPED.keySet().stream()
-                                .map(type -> "[" + type + "](../providers/" + type + ".md)")
-                                .collect(Collectors.joining(", ")),
-                        table(),
-                        SHIPPED.entrySet().stream()
-                                .map(each -> "| `" + each.getKey() + "` | " + LostReply.line(each.getValue()) + " |")
-                                .collect(Collectors.joining("\n")),
-                        Stream.of(Archetype.values())
-                                .map(kind -> "| " + kind.description() + " | " + LostReply.line(kind.contract()) + " |")
-                                .collect(Collectors.joining("\n")));
+                REWRITE,
+                SHIPPED.keySet().stream()
+                        .map(type -> "[" + type + "](../providers/" + type + ".md)")
+                        .collect(Collectors.joining(", ")),
+                table(),
+                SHIPPED.entrySet().stream()
+                        .map(each -> "| `" + each.getKey() + "` | " + LostResponse.line(each.getValue()) + " |")
+                        .collect(Collectors.joining("\n")),
+                Stream.of(Archetype.values())
+                        .map(kind -> "| " + kind.description() + " | " + LostResponse.line(kind.contract()) + " |")
+                        .collect(Collectors.joining("\n")));
     }
 
     private static String table() {
@@ -141,7 +141,7 @@ public final class ContractsPage {
                 BigDecimal.valueOf(contract.httpLimits().requestsPerSecond())
                         .stripTrailingZeros()
                         .toPlainString());
-        all.put("webhook-is-proof", contract.capabilities().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
+        all.put("webhook-is-proof", contract.capabilities().webhookIsProof() ? "yes" : "no, a lookup must confirm it");
         all.put("partial", contract.capabilities().partialRefunds() ? "yes" : "no, whole payments only");
         all.put("exponents", exponents(contract.capabilities().exponents()));
         all.put("reads-payment", contract.capabilities().readsPayment() ? "yes, before each send" : "no");

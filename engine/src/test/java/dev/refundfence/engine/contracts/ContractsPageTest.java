@@ -63,10 +63,10 @@ class ContractsPageTest {
     }
 
     @Test
-    void nothing_that_is_not_promised_is_sent_again_after_a_lost_reply() {
+    void nothing_that_is_not_promised_is_sent_again_after_a_lost_response() {
         assertThat(Stream.of(Archetype.values())
-                        .filter(kind -> LostReply.line(kind.contract()).contains("never sent again")))
-                .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOK_UP);
+                        .filter(kind -> LostResponse.line(kind.contract()).contains("never sent again")))
+                .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOKUP);
     }
 
     private static int leaves(Class<?> type) {

@@ -138,7 +138,7 @@ final class RandomProvider {
             if (last != null && !anew) {
                 return status(last, now);
             }
-            if (last == null && resend == Resend.REPLAYS_EVERY_ANSWER && stored != null) {
+            if (last == null && resend == Resend.REPLAYS_EVERY_RESPONSE && stored != null) {
                 return stored;
             }
         } else {

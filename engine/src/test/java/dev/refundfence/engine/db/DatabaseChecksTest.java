@@ -45,7 +45,7 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void engine_that_ignores_locks_and_checks_is_refused() {
+    void engine_that_ignores_locks_and_checks_is_rejected() {
         try (StoreFixture odd = StoreFixture.on(DatabaseServer.shared())) {
             odd.asOwner("ALTER TABLE heartbeats ENGINE = MyISAM");
             odd.asOwner("ALTER TABLE recovery_state DROP CONSTRAINT ck_recovery_state_one_row");
@@ -62,7 +62,7 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void session_that_breaks_rules_is_refused_with_all_of_them_at_once() {
+    void session_that_breaks_rules_is_rejected_with_all_of_them_at_once() {
         try (HikariDataSource pool = careless(store.access)) {
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), store.login());
             assertThatThrownBy(checks::run)
@@ -76,7 +76,7 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void schema_that_was_never_migrated_is_refused() {
+    void schema_that_was_never_migrated_is_rejected() {
         SchemaAccess empty = store.server.freshSchema();
         DatabaseLogin login = new DatabaseLogin(empty.url(), empty.migrationUser(), empty.migrationPassword());
         try (HikariDataSource pool = Databases.pool(login, "empty", 1)) {
@@ -112,7 +112,7 @@ class DatabaseChecksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"@@read_only", "@@innodb_read_only"})
-    void read_only_server_is_refused(String variable) {
+    void read_only_server_is_rejected(String variable) {
         String readOnly = DatabaseChecks.SESSION_SETTINGS_SQL.replace(variable, "TRUE");
 
         assertThat(DatabaseChecks.sessionErrors(store.transactions.read(sql -> sql.fetchSingle(readOnly))))

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.sql.StatementRefusedException;
+import dev.refundfence.sql.StatementRejectedException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,9 +71,9 @@ class SchemaTest {
                 "DROP TABLE refund_transitions",
                 "UPDATE flyway_schema_history SET success = 0"
             })
-    void application_is_refused_what_would_change_the_records(String statement) {
+    void application_is_rejected_what_would_change_the_records(String statement) {
         assertThatThrownBy(() -> store.rows.execute(statement))
-                .isInstanceOf(StatementRefusedException.class)
+                .isInstanceOf(StatementRejectedException.class)
                 .hasMessageContaining("denied");
     }
 
@@ -114,10 +114,10 @@ class SchemaTest {
                 "ck_refund_jobs_closed_has_its_time|state = 'failed'",
                 "ck_refund_jobs_closed_has_its_time|closed_at = UTC_TIMESTAMP(6)",
             })
-    void check_of_a_refund_refuses_what_the_table_of_transitions_does_not_have(String check, String change) {
+    void check_of_a_refund_rejects_what_the_table_of_transitions_does_not_have(String check, String change) {
         long job = store.accepted();
         assertThatThrownBy(() -> store.asOwner("UPDATE refund_jobs SET " + change + " WHERE id = " + job))
-                .isInstanceOf(StatementRefusedException.class)
+                .isInstanceOf(StatementRejectedException.class)
                 .hasMessageContaining(check);
     }
 
@@ -129,11 +129,11 @@ class SchemaTest {
                 "ck_payments_no_negative_part|reserved_minor = -1",
                 "ck_payments_not_over_refunded|reserved_minor = 5000, refunded_minor = 5001",
             })
-    void check_of_a_payment_refuses_an_impossible_balance(String check, String change) {
+    void check_of_a_payment_rejects_an_impossible_balance(String check, String change) {
         String payment = store.payment();
         assertThatThrownBy(
                         () -> store.asOwner("UPDATE payments SET " + change + " WHERE payment_id = '" + payment + "'"))
-                .isInstanceOf(StatementRefusedException.class)
+                .isInstanceOf(StatementRejectedException.class)
                 .hasMessageContaining(check);
     }
 
@@ -146,23 +146,23 @@ class SchemaTest {
                 "ck_outflows_amount|amount_minor = -1",
                 "ck_outflows_refund_has_its_payment|payment_id = NULL",
             })
-    void check_of_an_outflow_refuses_an_impossible_row(String check, String change) {
+    void check_of_an_outflow_rejects_an_impossible_row(String check, String change) {
         long job = store.closedAsSucceeded().jobId();
         assertThatThrownBy(() -> store.asOwner("UPDATE outflows SET " + change + " WHERE job_id = " + job))
-                .isInstanceOf(StatementRefusedException.class)
+                .isInstanceOf(StatementRejectedException.class)
                 .hasMessageContaining(check);
     }
 
     @Test
     void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
-        assertThat(new DatabaseChecks(store.transactions, store.login()).isUserDeniedDeletingReplies())
+        assertThat(new DatabaseChecks(store.transactions, store.login()).isUserDeniedDeletingResponses())
                 .isTrue();
         assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())
                 .isFalse();
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
             try (var pool = Databases.pool(owner, "owner", 1)) {
-                assertThat(new DatabaseChecks(new Transactions(pool), owner).isUserDeniedDeletingReplies())
+                assertThat(new DatabaseChecks(new Transactions(pool), owner).isUserDeniedDeletingResponses())
                         .isFalse();
             }
         }

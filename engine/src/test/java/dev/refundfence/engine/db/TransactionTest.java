@@ -94,7 +94,7 @@ class TransactionTest {
     }
 
     @Test
-    void one_refused_write_replaces_the_other_connections_too() {
+    void one_rejected_write_replaces_the_other_connections_too() {
         String payment = store.payment();
         try (HikariDataSource pool = Databases.pool(store.login(), "standby", 2)) {
             // A pool is emptied at most once a second, and not in its first.

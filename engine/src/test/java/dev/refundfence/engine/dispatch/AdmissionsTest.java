@@ -30,9 +30,9 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.DatabaseServer;
@@ -87,13 +87,13 @@ class AdmissionsTest {
     }
 
     @Test
-    void look_ups_of_a_lost_holder_and_of_an_outflow_do_not_wait_behind_a_backlog() {
+    void lookups_of_a_lost_holder_and_of_an_outflow_do_not_wait_behind_a_backlog() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 5, true);
         Fence lost = store.sending();
         store.rows.leaseIsOver(lost.jobId());
         store.closedAsSucceeded();
-        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
+        store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
 
         assertThat(admitOneByOne(2)).containsExactlyInAnyOrder("outflow", keyOf(lost.jobId()));
     }
@@ -132,12 +132,12 @@ class AdmissionsTest {
     }
 
     @Test
-    void refusals_at_one_instance_lower_the_rate_of_all_until_it_has_risen_again() {
+    void rejections_at_one_instance_lower_the_rate_of_all_until_it_has_risen_again() {
         limit(10);
         accept("shop", "single", 8, false);
-        var refused = new PermitBalances();
-        IntStream.range(0, 100).forEach(n -> refused.countRefusal(LEDGER));
-        instance(store.transactions, refused).admitDueWork().forEach(this::claim);
+        var rejected = new PermitBalances();
+        IntStream.range(0, 100).forEach(n -> rejected.countRejection(LEDGER));
+        instance(store.transactions, rejected).admitDueWork().forEach(this::claim);
 
         timePasses();
         assertThat(admitted()).hasSize(1).allSatisfy(this::claim);
@@ -152,7 +152,7 @@ class AdmissionsTest {
     @Test
     void a_slowdown_is_nobodys_change_and_ends_when_an_operator_sets_the_limit() {
         var controls = new ProviderControls(store.transactions);
-        IntStream.range(0, 1_000).forEach(n -> balances.countRefusal(LEDGER));
+        IntStream.range(0, 1_000).forEach(n -> balances.countRejection(LEDGER));
         admissions.admitDueWork();
         assertThat(controls.get(LEDGER).slowdown().share()).isLessThan(1);
         assertThat(controls.get(LEDGER).changedAt()).isNull();
@@ -226,21 +226,21 @@ class AdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
-    void look_ups_of_outflows_rest_after_the_provider_has_refused_one(boolean refused, int admittedNext) {
+    void lookups_of_outflows_rest_after_the_provider_has_rejected_one(boolean rejected, int admittedNext) {
         store.closedAsSucceeded();
-        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
-        var lookUp = (Admissions.LookUp) admissions.admitDueWork().getFirst();
+        store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
+        var lookUp = (Admissions.Lookup) admissions.admitDueWork().getFirst();
         timePasses();
 
-        admissions.lookUpFinished(lookUp, refused ? Duration.ofHours(1) : Duration.ZERO);
+        admissions.lookupFinished(lookUp, rejected ? Duration.ofHours(1) : Duration.ZERO);
 
         assertThat(admissions.admitDueWork()).hasSize(admittedNext);
     }
 
     @Test
-    void a_payment_has_one_look_up_or_read_at_a_time() {
+    void a_payment_has_one_lookup_or_read_at_a_time() {
         store.closedAsSucceeded();
-        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
+        store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
         store.rows.execute("UPDATE payments SET read_due_at = UTC_TIMESTAMP(6) WHERE refunded_minor > 0");
 
         List<Admissions.Work> first = admissions.admitDueWork();
@@ -248,12 +248,12 @@ class AdmissionsTest {
         assertThat(first).hasSize(1);
         assertThat(admissions.admitDueWork()).isEmpty();
 
-        admissions.lookUpFinished((Admissions.LookUp) first.getFirst(), Duration.ZERO);
-        store.rows.execute("UPDATE outflows SET next_look_up_at = NULL");
+        admissions.lookupFinished((Admissions.Lookup) first.getFirst(), Duration.ZERO);
+        store.rows.execute("UPDATE outflows SET next_lookup_at = NULL");
         timePasses();
         assertThat(admissions.admitDueWork())
                 .singleElement()
-                .matches(read -> ((Admissions.LookUp) read).outflowId() == null);
+                .matches(read -> ((Admissions.Lookup) read).outflowId() == null);
     }
 
     @Test
@@ -312,8 +312,8 @@ class AdmissionsTest {
         long first = accept("shop", "first", 1, false).getFirst();
         long second = accept("shop", "second", 1, false).getFirst();
 
-        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
-        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimResult.Result.CLAIMED);
+        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimResult.Result.QUEUED);
     }
 
     @Test
@@ -322,7 +322,7 @@ class AdmissionsTest {
         admissions.admitDueWork();
         long job = accept("shop", "two", 2, false).getFirst();
 
-        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Result.QUEUED);
     }
 
     @Test
@@ -345,11 +345,11 @@ class AdmissionsTest {
 
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
 
-        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Result.QUEUED);
     }
 
     @Test
-    void a_pause_and_an_unchecked_database_stop_sends_but_not_look_ups() {
+    void a_pause_and_an_unchecked_database_stop_sends_but_not_lookups() {
         Fence lost = store.sending();
         store.rows.leaseIsOver(lost.jobId());
         long waiting = store.accepted();
@@ -380,15 +380,15 @@ class AdmissionsTest {
 
         assertThat(work)
                 .map(this::claim)
-                .extracting(ClaimAnswer::result)
-                .containsExactly(ClaimAnswer.Result.CLOSED, ClaimAnswer.Result.CLAIMED);
+                .extracting(ClaimResult::result)
+                .containsExactly(ClaimResult.Result.CLOSED, ClaimResult.Result.CLAIMED);
         assertThat(store.rows.job(cancelled).getDueAt()).isNull();
     }
 
     @Test
     void a_run_that_has_met_the_claim_of_a_replaced_run_is_woken_after_that_claim_has_closed_the_refund() {
         Fence replaced = store.held();
-        assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimAnswer.Result.BUSY);
+        assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimResult.Result.BUSY);
         Instant leaseUntil = store.rows.job(replaced.jobId()).getLeaseUntil();
 
         store.conclude(replaced, NextAction.SEND, StoreFixture.succeeded(replaced));
@@ -402,7 +402,7 @@ class AdmissionsTest {
         List<Long> jobs = accept("shop", "single", 3, false);
         admissions.admitDueWork().forEach(this::claim);
 
-        assertThat(claim(store.rows.key(jobs.get(2))).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(claim(store.rows.key(jobs.get(2))).result()).isEqualTo(ClaimResult.Result.QUEUED);
         assertThat(admitOneByOne(2)).containsExactly("single-1", "single-2");
     }
 
@@ -415,7 +415,7 @@ class AdmissionsTest {
 
         intake.accept(first);
         assertThat(started).containsExactly(first);
-        assertThat(claim(first.key()).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(claim(first.key()).result()).isEqualTo(ClaimResult.Result.CLAIMED);
 
         limit(ONE_IN_100_SECONDS);
         accept("shop", "waiting", 2, false);
@@ -514,9 +514,9 @@ class AdmissionsTest {
         long first = accept("shop", "first", 1, false).getFirst();
         long second = accept("shop", "second", 1, false).getFirst();
 
-        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimResult.Result.CLAIMED);
         assertThat(balances.balanceOf(LEDGER)).as("its requests count").isNegative();
-        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimResult.Result.QUEUED);
     }
 
     @Test
@@ -527,7 +527,7 @@ class AdmissionsTest {
         intake.accept(request);
         double held = balances.balanceOf(LEDGER);
 
-        assertThat(intake.accept(request)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(intake.accept(request)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
         assertThat(balances.balanceOf(LEDGER)).isPositive().isEqualTo(held);
     }
 
@@ -538,7 +538,7 @@ class AdmissionsTest {
 
         admissions.close();
 
-        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Result.QUEUED);
         assertThat(store.rows.job(job).getLane()).isEqualTo(Lane.SINGLE);
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "wake_at - INTERVAL 1 SECOND");
         assertThat(instance(store.transactions, new PermitBalances()).admitDueWork())
@@ -620,7 +620,7 @@ class AdmissionsTest {
                         name,
                         new Money(100, "EUR"),
                         new ValidRefundRequest.Extras(null, Map.of(), bulk)))
-                .map(request -> ((AcceptAnswer.Accepted) store.acceptances.accept(request))
+                .map(request -> ((IntakeResult.Accepted) store.acceptances.accept(request))
                         .refund()
                         .jobId())
                 .toList();
@@ -634,7 +634,7 @@ class AdmissionsTest {
             List<Admissions.Work> work = admissions.admitDueWork();
             assertThat(work).hasSize(1);
             if (work.getFirst() instanceof Admissions.AdmittedRefund refund) {
-                assertThat(claim(refund).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+                assertThat(claim(refund).result()).isEqualTo(ClaimResult.Result.CLAIMED);
                 keys.add(keyOf(refund.jobId()));
             } else {
                 keys.add("outflow");
@@ -649,11 +649,11 @@ class AdmissionsTest {
                 .toList();
     }
 
-    private ClaimAnswer claim(Admissions.Work work) {
+    private ClaimResult claim(Admissions.Work work) {
         return claim(((Admissions.AdmittedRefund) work).request().key());
     }
 
-    private ClaimAnswer claim(RefundKey key) {
+    private ClaimResult claim(RefundKey key) {
         return store.claims.claim(key, UUID.randomUUID(), admissions);
     }
 

@@ -17,7 +17,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.dispatch.rules.ProbeIntervals;
 import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.report.Standstills;
+import dev.refundfence.engine.report.Stalls;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -73,7 +73,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void first_sends_wait_while_look_ups_and_resends_go_on() {
+    void first_sends_wait_while_lookups_and_resends_go_on() {
         long waiting = store.accepted();
         Fence lost = store.sending();
         store.rows.leaseIsOver(lost.jobId());
@@ -217,15 +217,15 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void refunds_that_wait_for_two_minutes_are_a_standstill_that_names_the_breaker() {
+    void refunds_that_wait_for_two_minutes_are_a_stall_that_names_the_breaker() {
         store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 MINUTE");
         open();
 
-        assertThat(new Standstills(store.transactions, StoreFixture::account, () -> null)
+        assertThat(new Stalls(store.transactions, StoreFixture::account, () -> null)
                         .check()
-                        .standstills())
-                .extracting(Standstills.Standstill::cause)
-                .containsExactly(StandstillCause.BREAKER_OPEN);
+                        .stalls())
+                .extracting(Stalls.Stall::cause)
+                .containsExactly(StallCause.BREAKER_OPEN);
     }
 
     @Test

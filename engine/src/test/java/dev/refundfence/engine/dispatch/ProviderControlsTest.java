@@ -1,7 +1,7 @@
 package dev.refundfence.engine.dispatch;
 
 import static dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change.PAUSE;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Blocked;
@@ -137,12 +137,12 @@ class ProviderControlsTest {
 
     @Test
     void our_own_pause_leaves_an_operators_reason_alone() {
-        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three"))
+        assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))
                 .isTrue();
-        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three"))
+        assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))
                 .isFalse();
         switches.change("ledger-three", PAUSE, ADA);
-        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three"))
+        assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))
                 .isFalse();
         assertThat(switches.get("ledger-three").pauseReason()).isEqualTo("the provider asked for it");
     }

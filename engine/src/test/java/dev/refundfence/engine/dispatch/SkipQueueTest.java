@@ -1,13 +1,13 @@
 package dev.refundfence.engine.dispatch;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
-import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
-import static dev.refundfence.refund.ClaimAnswer.Result.QUEUED;
+import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Result.PAUSED;
+import static dev.refundfence.refund.ClaimResult.Result.QUEUED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -28,7 +28,7 @@ class SkipQueueTest {
         admissions.admitDueWork();
         double before = balances.balanceOf(LEDGER);
 
-        ClaimAnswer answer = claim(store.accepted());
+        ClaimResult answer = claim(store.accepted());
 
         assertThat(answer.result()).isEqualTo(CLAIMED);
         assertThat(answer.permits().count()).isPositive();
@@ -71,7 +71,7 @@ class SkipQueueTest {
         assertThat(balances.balanceOf(LEDGER)).isEqualTo(before);
     }
 
-    private ClaimAnswer claim(long job) {
+    private ClaimResult claim(long job) {
         return store.claims.claim(store.rows.key(job), UUID.randomUUID(), admissions);
     }
 }

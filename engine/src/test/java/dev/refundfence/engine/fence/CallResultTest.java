@@ -19,7 +19,7 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import org.junit.jupiter.api.AfterAll;
@@ -133,6 +133,6 @@ class CallResultTest {
     }
 
     private static CallResult success(RefundKey key, Fence fence) {
-        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new Reply("200", null, "{}"));
+        return new CallResult(key, fence, SEND, StoreFixture.succeeded(fence), new Response("200", null, "{}"));
     }
 }

@@ -14,7 +14,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class CancelRuleTest {
         return Stream.of(
                 new ProviderOutcome.NotSent("connection refused"),
                 DECLINED,
-                new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false),
+                new Declined("new_code", ReviewReason.DECLINE_UNCLEAR, false),
                 new Declined("wrong_account", ReviewReason.FIX_AND_RESEND, false),
                 FAILED);
     }
@@ -87,7 +87,7 @@ class CancelRuleTest {
     void rejects_after_a_send_that_may_have_paid(ProviderOutcome outcome) {
         send(outcome);
 
-        assertRejects(CancelAnswer.AlreadyBegun.class);
+        assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @Test
@@ -95,7 +95,7 @@ class CancelRuleTest {
         send(new Unknown("timeout"));
         lookUpAndFindNothing();
 
-        assertRejects(CancelAnswer.AlreadyBegun.class);
+        assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @Test
@@ -103,7 +103,7 @@ class CancelRuleTest {
         sendWithoutResponse();
         send(DECLINED);
 
-        assertRejects(CancelAnswer.AlreadyBegun.class);
+        assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @Test
@@ -113,7 +113,7 @@ class CancelRuleTest {
         store.answered(fence, SEND, FAILED);
         store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ZERO, Decision.Explanation.because("check")));
 
-        assertRejects(CancelAnswer.AlreadyBegun.class);
+        assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @Test
@@ -128,7 +128,7 @@ class CancelRuleTest {
         writes.write(fence);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
 
-        assertRejects(CancelAnswer.AlreadyBegun.class);
+        assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @ParameterizedTest
@@ -137,14 +137,14 @@ class CancelRuleTest {
         send(DECLINED);
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), isProof);
 
-        assertRejects(CancelAnswer.InProgress.class);
+        assertRejects(CancellationResult.InProgress.class);
     }
 
     @Test
     void rejects_while_a_webhook_is_unread() {
         store.evidenceArrived(job, ProviderEvent.CHANGED, false);
 
-        assertRejects(CancelAnswer.InProgress.class);
+        assertRejects(CancellationResult.InProgress.class);
     }
 
     private void send(ProviderOutcome outcome) {
@@ -167,13 +167,13 @@ class CancelRuleTest {
     }
 
     private void assertCancels() {
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.openCases(payment)).isEmpty();
     }
 
-    private void assertRejects(Class<? extends CancelAnswer> answer) {
+    private void assertRejects(Class<? extends CancellationResult> answer) {
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(answer);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
     }

@@ -1,8 +1,8 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.core.NextAction.SEND;
-import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
-import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
+import static dev.refundfence.refund.WriteResult.Result.ALREADY_APPLIED;
+import static dev.refundfence.refund.WriteResult.Result.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Reports;
@@ -19,7 +19,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -52,7 +52,7 @@ class ChangedVerdictTest {
 
         assertOtherStepsWriteNothing(fence, verdict);
 
-        WriteAnswer answer = writes.write(fence, verdict);
+        WriteResult answer = writes.write(fence, verdict);
         assertThat(answer.result()).isEqualTo(APPLIED);
         assertThat(answer.refund().state()).isEqualTo(state);
 
@@ -84,7 +84,7 @@ class ChangedVerdictTest {
 
     private void assertOtherStepsWriteNothing(Fence fence, Verdict verdict) {
         List<String> before = allRows();
-        WriteAnswer changed = WriteAnswer.verdictChanged(verdict);
+        WriteResult changed = WriteResult.verdictChanged(verdict);
         for (Verdict step : EnumSet.complementOf(EnumSet.of(verdict, Verdict.SUPERSEDED))) {
             metrics.clear();
 

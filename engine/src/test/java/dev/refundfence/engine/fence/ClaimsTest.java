@@ -2,14 +2,14 @@ package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.refund.ClaimAnswer.Result.BUSY;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
-import static dev.refundfence.refund.ClaimAnswer.Result.IN_REVIEW;
-import static dev.refundfence.refund.ClaimAnswer.Result.NOT_DUE;
-import static dev.refundfence.refund.ClaimAnswer.Result.NOT_FOUND;
-import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
-import static dev.refundfence.refund.ClaimAnswer.Result.SPENT;
+import static dev.refundfence.refund.ClaimResult.Result.BUSY;
+import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Result.CLOSED;
+import static dev.refundfence.refund.ClaimResult.Result.IN_REVIEW;
+import static dev.refundfence.refund.ClaimResult.Result.NOT_DUE;
+import static dev.refundfence.refund.ClaimResult.Result.NOT_FOUND;
+import static dev.refundfence.refund.ClaimResult.Result.PAUSED;
+import static dev.refundfence.refund.ClaimResult.Result.SPENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
@@ -21,7 +21,7 @@ import dev.refundfence.engine.Together;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -52,7 +52,7 @@ class ClaimsTest {
     @Test
     void claim_raises_the_attempt_and_keeps_the_next_action() {
         long job = store.accepted();
-        ClaimAnswer claimed = store.claim(job);
+        ClaimResult claimed = store.claim(job);
         assertThat(claimed.fence().attempt().number()).isEqualTo(1);
         assertThat(claimed.refund().nextAction()).isEqualTo(NextAction.SEND);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RUNNING);
@@ -71,9 +71,9 @@ class ClaimsTest {
     }
 
     @Test
-    void takeover_repeated_by_its_id_is_still_a_look_up() {
+    void takeover_repeated_by_its_id_is_still_a_lookup() {
         Fence taken = store.takenOver(store.held());
-        ClaimAnswer again = store.claim(taken.jobId(), taken.claimId());
+        ClaimResult again = store.claim(taken.jobId(), taken.claimId());
         assertThat(again.fence()).isEqualTo(taken);
         assertThat(again.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
@@ -88,7 +88,7 @@ class ClaimsTest {
     @Test
     void running_refund_is_busy_until_its_lease_is_over() {
         Fence held = store.held();
-        ClaimAnswer busy = store.claim(held.jobId());
+        ClaimResult busy = store.claim(held.jobId());
         assertThat(busy.result()).isEqualTo(BUSY);
         assertThat(busy.refund().dueIn()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
     }
@@ -97,7 +97,7 @@ class ClaimsTest {
     void takeover_makes_it_reconcile_whatever_was_next() {
         Fence lost = store.held();
         store.rows.leaseIsOver(lost.jobId());
-        ClaimAnswer taken = store.claim(lost.jobId());
+        ClaimResult taken = store.claim(lost.jobId());
         assertThat(taken.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
         assertThat(taken.fence().attempt().number()).isEqualTo(2);
         assertThat(store.rows.job(lost.jobId()).getNextAction()).isEqualTo(NextAction.RECONCILE);
@@ -109,13 +109,13 @@ class ClaimsTest {
     void refund_that_is_not_due_says_how_long_it_waits() {
         long job = store.accepted();
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
-        ClaimAnswer notDue = store.claim(job);
+        ClaimResult notDue = store.claim(job);
         assertThat(notDue.result()).isEqualTo(NOT_DUE);
         assertThat(notDue.refund().dueIn()).isBetween(Duration.ofMinutes(58), Duration.ofHours(1));
     }
 
     @Test
-    void account_of_another_process_is_paused_for_sends_and_look_ups() {
+    void account_of_another_process_is_paused_for_sends_and_lookups() {
         Claims other = new Claims(
                 store.transactions,
                 new Claims.Holder("worker-2", any -> Duration.ofSeconds(30)),
@@ -150,7 +150,7 @@ class ClaimsTest {
     private static RefundState turnAtAnotherAccount(long job) {
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
         var holder = new Claims.Holder("worker-2", any -> Duration.ofSeconds(30));
-        ClaimAnswer claim = new Claims(store.transactions, holder, provider -> "acct_other")
+        ClaimResult claim = new Claims(store.transactions, holder, provider -> "acct_other")
                 .claim(store.rows.key(job), UUID.randomUUID(), null);
         var calls = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
@@ -161,13 +161,13 @@ class ClaimsTest {
     }
 
     @Test
-    void paused_sends_wait_while_look_ups_go_on() {
+    void paused_sends_wait_while_lookups_go_on() {
         long send = store.accepted();
         Fence lost = store.held();
         store.rows.leaseIsOver(lost.jobId());
-        store.rows.pauseSends("credentials_refused");
+        store.rows.pauseSends("credentials_rejected");
         try {
-            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID(), null), "credentials_refused");
+            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID(), null), "credentials_rejected");
             assertThat(store.claim(lost.jobId()).result()).isEqualTo(CLAIMED);
         } finally {
             store.rows.resumeSends();
@@ -176,10 +176,10 @@ class ClaimsTest {
 
     @Test
     void review_and_closed_refunds_cannot_be_claimed() {
-        ClaimAnswer review = store.claim(store.inReview().jobId());
+        ClaimResult review = store.claim(store.inReview().jobId());
         assertThat(review.result()).isEqualTo(IN_REVIEW);
         assertThat(review.refund().reason()).isEqualTo("outcome_unknown");
-        ClaimAnswer failed = store.claim(store.closedAsFailed().jobId());
+        ClaimResult failed = store.claim(store.closedAsFailed().jobId());
         assertThat(failed.result()).isEqualTo(CLOSED);
         assertThat(failed.refund().state()).isEqualTo(RefundState.FAILED);
     }
@@ -187,11 +187,11 @@ class ClaimsTest {
     @Test
     void twelve_claims_at_the_same_time_have_one_winner() {
         long job = store.accepted();
-        List<ClaimAnswer> answers = Together.run(IntStream.range(0, 12)
+        List<ClaimResult> answers = Together.run(IntStream.range(0, 12)
                 .mapToObj(i -> Together.call(() -> store.claim(job)))
                 .toList());
-        assertThat(answers).filteredOn(ClaimAnswer::result, CLAIMED).hasSize(1);
-        assertThat(answers).filteredOn(ClaimAnswer::result, BUSY).hasSize(11);
+        assertThat(answers).filteredOn(ClaimResult::result, CLAIMED).hasSize(1);
+        assertThat(answers).filteredOn(ClaimResult::result, BUSY).hasSize(11);
         assertThat(store.rows.count(REFUND_ATTEMPTS, job)).isEqualTo(1);
     }
 
@@ -201,7 +201,7 @@ class ClaimsTest {
         // The lease ends after the claim's statement began to wait: by that statement's own clock it would still be
         // running.
         String endLease = "UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE id = " + lost.jobId();
-        ClaimAnswer answer = Blocked.whileLocked(store, lost.jobId(), endLease, () -> store.claim(lost.jobId()));
+        ClaimResult answer = Blocked.whileLocked(store, lost.jobId(), endLease, () -> store.claim(lost.jobId()));
         assertThat(answer.result()).isEqualTo(CLAIMED);
     }
 
@@ -212,7 +212,7 @@ class ClaimsTest {
                 .isEqualTo(NOT_FOUND);
     }
 
-    private static void assertPaused(ClaimAnswer answer, String why) {
+    private static void assertPaused(ClaimResult answer, String why) {
         assertThat(answer.result()).isEqualTo(PAUSED);
         assertThat(answer.refund().reason()).isEqualTo("paused: " + why);
     }

@@ -10,8 +10,8 @@ import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.Collections;
@@ -42,9 +42,9 @@ class ClosedRefundTest {
 
         store.evidenceArrived(job, failure("pr-" + job), false);
 
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLOSED);
         assertThat(store.rows.unread(job)).isEmpty();
-        assertThat(store.rows.outflow("pr-" + job).getNextLookUpAt()).isNotNull();
+        assertThat(store.rows.outflow("pr-" + job).getNextLookupAt()).isNotNull();
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
     }
 
@@ -77,7 +77,7 @@ class ClosedRefundTest {
         long job = store.closedAsFailed().jobId();
 
         store.evidenceArrived(job, new Succeeded("pr-" + job), false);
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
         assertThat(cases(job)).isEmpty();
 
         store.evidenceArrived(job, new Succeeded("pr-" + job), true);
@@ -87,7 +87,7 @@ class ClosedRefundTest {
         store.decide(store.proposal(
                 job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded("pr-" + job, null)));
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isZero();
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isZero();
         assertThat(cases(job)).isEmpty();
     }
 
@@ -99,20 +99,20 @@ class ClosedRefundTest {
         store.returned(job);
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isZero();
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isZero();
         assertThat(cases(job)).isEmpty();
     }
 
     @Test
-    void evidence_against_a_refusal_does_not_change_the_refusal_that_the_caller_gets() {
+    void evidence_against_a_rejection_does_not_change_the_rejection_that_the_caller_gets() {
         ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
-        AcceptAnswer refused = store.acceptances.accept(tooMuch);
+        IntakeResult rejected = store.acceptances.accept(tooMuch);
         long job = store.rows.jobId(tooMuch.key());
 
         store.evidenceArrived(job, new Succeeded("pr-" + job), true);
 
         assertThat(cases(job)).contains("succeeded_after_failed");
-        assertThat(store.acceptances.accept(tooMuch)).isEqualTo(refused);
+        assertThat(store.acceptances.accept(tooMuch)).isEqualTo(rejected);
     }
 
     @Test
@@ -120,12 +120,12 @@ class ClosedRefundTest {
         long job = store.closedAsSucceeded().jobId();
         store.evidenceArrived(job, new Succeeded("second-" + job), true);
         assertThat(cases(job)).containsExactly("paid_twice");
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
 
         store.returned(job);
         store.evidenceArrived(job, failure("second-" + job), false);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(cases(job)).containsExactly("booking_differs");
+        assertThat(cases(job)).containsExactly("recorded_refund_mismatch");
 
         store.evidenceArrived(job, failure("second-" + job), true);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);

@@ -6,7 +6,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import java.util.function.Function;
 
 /** Ends a claim as the workflow does: runs the step for the expected verdict, and another step if the verdict has changed. */
@@ -17,18 +17,18 @@ public record ClosingSteps(FencedWrites fenced) {
     }
 
     /** Runs {@code step} for the first verdict, and again for each new verdict that it returns. */
-    public static WriteAnswer follow(Verdict first, Function<Verdict, WriteAnswer> step) {
-        WriteAnswer answer = step.apply(first);
+    public static WriteResult follow(Verdict first, Function<Verdict, WriteResult> step) {
+        WriteResult answer = step.apply(first);
         return answer.newVerdict() == null ? answer : follow(answer.newVerdict(), step);
     }
 
     /** Writes what the evidence calls for. */
-    public WriteAnswer write(Fence fence) {
+    public WriteResult write(Fence fence) {
         return follow(fenced.preview(fence), verdict -> fenced.write(fence, verdict));
     }
 
     /** Writes this decision, whatever the evidence says. */
-    public WriteAnswer force(Fence fence, Decision decision) {
+    public WriteResult force(Fence fence, Decision decision) {
         return follow(decision.verdict(), verdict -> fenced.write(fence, verdict, (refund, contract) -> decision));
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.core.NextAction.RECONCILE;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.LowerCaseEnum;
@@ -19,7 +19,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -68,7 +68,7 @@ class EvidenceApplierTest {
         "failed, failed, true, false",
         "returned, succeeded, false, false"
     })
-    void evidence_that_matters_makes_a_look_up_due_and_moves_no_money(
+    void evidence_that_matters_makes_a_lookup_due_and_moves_no_money(
             String state, String says, boolean proof, boolean matters) {
         long job = switch (state) {
             case "waiting" -> waits(store.sending());
@@ -85,7 +85,7 @@ class EvidenceApplierTest {
         assertThat(StoredPayment.of(store.rows.paymentOf(job))).isEqualTo(balance);
         assertThat(store.rows.unread(job)).hasSize(matters ? 1 : 0);
         if (matters) {
-            ClaimAnswer claim = store.claim(job);
+            ClaimResult claim = store.claim(job);
             assertThat(claim.result()).isEqualTo(CLAIMED);
             assertThat(claim.refund().nextAction()).isEqualTo(RECONCILE);
         } else {
@@ -112,7 +112,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void hint_turns_a_send_that_is_due_into_a_look_up_and_does_not_delay_it() {
+    void hint_turns_a_send_that_is_due_into_a_lookup_and_does_not_delay_it() {
         long job = store.accepted();
         Instant due = store.rows.job(job).getNextRunAt();
         store.evidenceArrived(job, ProviderEvent.CHANGED, false);
@@ -122,7 +122,7 @@ class EvidenceApplierTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void hints_cause_one_look_up_per_polling_interval(boolean review) {
+    void hints_cause_one_lookup_per_polling_interval(boolean review) {
         long job = store.reopened(store.inReview().jobId());
         Fence lookUp = store.claimed(job);
         if (review) {
@@ -175,7 +175,7 @@ class EvidenceApplierTest {
         assertThat(closed.dueIn()).isNull();
         assertThat(store.rows.unread(job)).isEmpty();
         assertThat(store.rows.outflow("pr-" + job).getHint()).isEqualTo(ReportedRefund.Status.FAILED);
-        assertThat(store.rows.outflow("pr-" + job).getNextLookUpAt()).isNotNull();
+        assertThat(store.rows.outflow("pr-" + job).getNextLookupAt()).isNotNull();
     }
 
     private static long waits(Fence fence) {

@@ -7,14 +7,14 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,13 +155,13 @@ class FenceStatementsTest {
     void result_whose_update_matches_no_row_books_nothing() {
         Fence fence = store.sending();
 
-        WriteAnswer answer = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {
+        WriteResult answer = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {
             // As if the lock had failed to keep a takeover out.
             refund.sql.execute("UPDATE refund_jobs SET attempt = 2 WHERE id = ?", fence.jobId());
             return new Decision.Complete("pr-" + fence.jobId());
         });
 
-        assertThat(answer).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(answer).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.count(OUTFLOWS, fence.jobId())).isZero();
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isZero();
     }
@@ -171,7 +171,7 @@ class FenceStatementsTest {
         Fence fence = store.held();
         store.transactions.write(sql -> new FenceStatements(sql, fence).closeAttempt(TransitionCause.TAKEN_OVER, NOW));
 
-        assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(BeginAnswer.Superseded.class);
+        assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(BeginCallResult.Superseded.class);
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
     }
 

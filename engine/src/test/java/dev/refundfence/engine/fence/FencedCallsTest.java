@@ -13,9 +13,9 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
-import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.engine.types.BeginAnswer.Begun;
-import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.types.BeginCallResult.Begun;
+import dev.refundfence.engine.types.BeginCallResult.Rejected;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -72,35 +72,37 @@ class FencedCallsTest {
     void begin_twice_lets_only_the_first_through() {
         Fence fence = store.held();
         assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
-        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.AlreadyBegun());
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginCallResult.AlreadySent());
     }
 
     @Test
     void twelve_copies_of_one_execution_begin_one_call() {
         Fence fence = store.held();
-        List<BeginAnswer> answers = Together.run(IntStream.range(0, 12)
+        List<BeginCallResult> answers = Together.run(IntStream.range(0, 12)
                 .mapToObj(i -> Together.call(() -> store.begin(fence, NextAction.SEND)))
                 .toList());
         assertThat(answers).filteredOn(Begun.class::isInstance).hasSize(1);
-        assertThat(answers).filteredOn(new BeginAnswer.AlreadyBegun()::equals).hasSize(11);
+        assertThat(answers)
+                .filteredOn(new BeginCallResult.AlreadySent()::equals)
+                .hasSize(11);
     }
 
     @Test
     void sender_that_wakes_after_a_takeover_does_not_send() {
         Fence lost = store.held();
         store.takenOver(lost);
-        assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new BeginAnswer.Superseded());
+        assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new BeginCallResult.Superseded());
         assertThat(store.rows.attempt(lost).getCalledAt()).isNull();
     }
 
     @Test
     void claim_id_that_was_never_given_begins_nothing() {
         Fence fence = store.held();
-        assertThat(store.begin(Rows.foreign(fence), NextAction.SEND)).isEqualTo(new BeginAnswer.Superseded());
+        assertThat(store.begin(Rows.foreign(fence), NextAction.SEND)).isEqualTo(new BeginCallResult.Superseded());
     }
 
     @Test
-    void claim_for_a_look_up_begins_no_send() {
+    void claim_for_a_lookup_begins_no_send() {
         Fence taken = store.takenOver(store.held());
         assertThatThrownBy(() -> store.begin(taken, NextAction.SEND)).isInstanceOf(IllegalStateException.class);
         assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
@@ -108,7 +110,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void look_up_does_not_count_as_a_send() {
+    void lookup_does_not_count_as_a_send() {
         Fence taken = store.takenOver(store.held());
         store.begin(taken, NextAction.RECONCILE);
         assertThat(store.rows.job(taken.jobId()).getFirstSentAt()).isNull();
@@ -116,7 +118,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void account_of_another_process_begins_nothing_not_even_a_look_up() {
+    void account_of_another_process_begins_nothing_not_even_a_lookup() {
         FencedCalls other = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.held();
@@ -128,13 +130,13 @@ class FencedCallsTest {
     }
 
     @Test
-    void paused_sends_begin_nothing_while_look_ups_do() {
+    void paused_sends_begin_nothing_while_lookups_do() {
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
         store.rows.pauseSends(null);
         try {
             assertThat(store.begin(send, NextAction.SEND))
-                    .isEqualTo(new Refused(StopReason.PAUSED, "paused: sends_paused"));
+                    .isEqualTo(new Rejected(StopReason.PAUSED, "paused: sends_paused"));
             assertThat(store.begin(lookUp, NextAction.RECONCILE)).isInstanceOf(Begun.class);
         } finally {
             store.rows.resumeSends();
@@ -142,7 +144,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void disputed_payment_begins_no_send_but_look_ups() {
+    void disputed_payment_begins_no_send_but_lookups() {
         Fence send = store.held();
         store.rows.dispute(store.rows.job(send.jobId()).getPaymentId());
         assertThat(store.begin(send, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTED));
@@ -180,7 +182,7 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
         assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
-        // A look-up may take three requests of six seconds each.
+        // A lookup may take three requests of six seconds each.
         Fence taken = store.takenOver(fence);
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 17 SECOND");
         assertThat(store.begin(taken, NextAction.RECONCILE)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
@@ -190,11 +192,11 @@ class FencedCallsTest {
     @Test
     void only_a_begun_call_has_an_outcome_and_the_first_one_stays() {
         Fence fence = store.held();
-        store.endedWithoutReply(fence, new NotSent("refused"));
+        store.endedWithoutResponse(fence, new NotSent("rejected"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
         store.begin(fence, NextAction.SEND);
-        store.endedWithoutReply(fence, new Unknown("timeout"));
-        store.endedWithoutReply(fence, new NotSent("refused"));
+        store.endedWithoutResponse(fence, new Unknown("timeout"));
+        store.endedWithoutResponse(fence, new NotSent("rejected"));
         assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
     }
 
@@ -258,7 +260,7 @@ class FencedCallsTest {
         store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
 
         assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
-                .isEqualTo(new Refused(StopReason.STALLED, "the payment has changed since it was read"));
+                .isEqualTo(new Rejected(StopReason.STALLED, "the payment has changed since it was read"));
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.SEND);
         assertThat(store.rows.job(job).getFirstSentAt()).isNull();
 
@@ -312,7 +314,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void unread_hint_stops_a_send_and_a_look_up_comes_next() {
+    void unread_hint_stops_a_send_and_a_lookup_comes_next() {
         Fence fence = store.held();
         store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
         assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
@@ -321,7 +323,7 @@ class FencedCallsTest {
 
     @ParameterizedTest
     @CsvSource({"false, begun", "true, look_up_first"})
-    void look_up_begins_over_a_hint_and_not_over_a_proof(boolean proof, String answer) {
+    void lookup_begins_over_a_hint_and_not_over_a_proof(boolean proof, String answer) {
         Fence fence = store.takenOver(store.sending());
         store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), proof);
         assertThat(AnswerWord.of(store.begin(fence, NextAction.RECONCILE))).isEqualTo(answer);
@@ -330,7 +332,7 @@ class FencedCallsTest {
     /** A claim for a second send, after a first one that was begun and ended as that. */
     private static Fence resending(ProviderOutcome first) {
         Fence fence = store.sending();
-        store.endedWithoutReply(fence, first);
+        store.endedWithoutResponse(fence, first);
         store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
         return store.claimed(fence.jobId());
     }

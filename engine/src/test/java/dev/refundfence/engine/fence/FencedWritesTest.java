@@ -2,9 +2,9 @@ package dev.refundfence.engine.fence;
 
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
-import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
-import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
+import static dev.refundfence.refund.ClaimResult.Result.CLOSED;
+import static dev.refundfence.refund.WriteResult.Result.ALREADY_APPLIED;
+import static dev.refundfence.refund.WriteResult.Result.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +13,8 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.race.RaceMeeting;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.engine.types.BeginCallResult;
+import dev.refundfence.engine.types.BeginCallResult.Rejected;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
@@ -28,7 +28,7 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -53,14 +53,14 @@ class FencedWritesTest {
         store.close();
     }
 
-    /** The four decisions, each with a reply that leads to it. */
+    /** The four decisions, each with a response that leads to it. */
     enum Write {
         COMPLETE,
         RESCHEDULE,
         FAIL,
         REVIEW;
 
-        WriteAnswer by(Fence fence) {
+        WriteResult by(Fence fence) {
             ProviderOutcome heard = switch (this) {
                 case COMPLETE -> StoreFixture.succeeded(fence);
                 case RESCHEDULE -> new Pending("pr-" + fence.jobId(), "in_transit");
@@ -79,7 +79,7 @@ class FencedWritesTest {
         Fence successor = store.takenOver(zombie);
         Write.COMPLETE.by(successor);
         RefundJobsRecord before = store.rows.job(zombie.jobId());
-        assertThat(write.by(zombie)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(write.by(zombie)).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
         assertThat(store.rows.paymentOf(zombie.jobId()).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.causes(zombie.jobId())).containsExactly("accepted", "claimed", "taken_over", "completed");
@@ -91,7 +91,7 @@ class FencedWritesTest {
         Fence zombie = store.sending();
         store.takenOver(zombie);
         RefundJobsRecord before = store.rows.job(zombie.jobId());
-        assertThat(write.by(zombie)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(write.by(zombie)).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
     }
 
@@ -100,7 +100,7 @@ class FencedWritesTest {
     @EnumSource(Write.class)
     void claim_of_the_same_number_and_another_id_changes_no_row(Write write) {
         Fence fence = store.held();
-        assertThat(write.by(Rows.foreign(fence))).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(write.by(Rows.foreign(fence))).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
     }
 
@@ -110,7 +110,7 @@ class FencedWritesTest {
     void claim_of_the_same_id_and_another_number_changes_no_row(Write write) {
         Fence fence = store.held();
         store.rows.execute("UPDATE refund_jobs SET attempt = attempt + 1 WHERE id = " + fence.jobId());
-        assertThat(write.by(fence)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(write.by(fence)).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
     }
 
@@ -135,9 +135,9 @@ class FencedWritesTest {
     @EnumSource(Write.class)
     void write_whose_commit_was_done_and_whose_answer_was_lost_is_already_applied(Write write) {
         Fence fence = store.sending();
-        WriteAnswer first = write.by(fence);
+        WriteResult first = write.by(fence);
         RefundJobsRecord before = store.rows.job(fence.jobId());
-        WriteAnswer again = store.writes.write(fence);
+        WriteResult again = store.writes.write(fence);
         assertThat(again.result()).isEqualTo(ALREADY_APPLIED);
         assertThat(again.refund().state()).isEqualTo(first.refund().state());
         assertThat(store.rows.job(fence.jobId())).isEqualTo(before);
@@ -158,8 +158,8 @@ class FencedWritesTest {
         RefundJobsRecord before = store.rows.job(other.jobId());
         for (long row : List.of(other.jobId(), Long.MAX_VALUE)) {
             Fence restored = new Fence(row, own.attempt(), own.claimId());
-            assertThat(store.begin(restored, SEND)).isEqualTo(new BeginAnswer.Superseded());
-            assertThat(store.writes.write(restored)).isEqualTo(WriteAnswer.SUPERSEDED);
+            assertThat(store.begin(restored, SEND)).isEqualTo(new BeginCallResult.Superseded());
+            assertThat(store.writes.write(restored)).isEqualTo(WriteResult.SUPERSEDED);
         }
         assertThat(store.rows.job(other.jobId())).isEqualTo(before);
     }
@@ -167,7 +167,7 @@ class FencedWritesTest {
     @Test
     void complete_books_the_money_the_booking_the_record_and_the_event_together() {
         Fence fence = store.sending();
-        WriteAnswer applied = Write.COMPLETE.by(fence);
+        WriteResult applied = Write.COMPLETE.by(fence);
         long job = fence.jobId();
         assertThat(applied.refund().providerRefundId()).isEqualTo("pr-" + job);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
@@ -209,7 +209,7 @@ class FencedWritesTest {
     @Test
     void fail_releases_what_was_reserved() {
         Fence fence = store.sending();
-        WriteAnswer applied = Write.FAIL.by(fence);
+        WriteResult applied = Write.FAIL.by(fence);
         assertThat(applied.refund().reason()).isEqualTo("card_gone");
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isZero();
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isZero();
@@ -219,7 +219,7 @@ class FencedWritesTest {
     @Test
     void review_keeps_the_reservation_and_says_its_reason() {
         Fence fence = store.sending();
-        WriteAnswer applied = Write.REVIEW.by(fence);
+        WriteResult applied = Write.REVIEW.by(fence);
         assertThat(applied.refund().reason()).isEqualTo("amount_mismatch");
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isEqualTo(1_500);
         assertThat(store.rows.events(fence.jobId())).containsExactly("refund.accepted", "refund.manual_review");
@@ -237,10 +237,10 @@ class FencedWritesTest {
     }
 
     @Test
-    void copy_that_was_refused_is_not_believed_over_one_that_began() {
+    void copy_that_was_rejected_is_not_believed_over_one_that_began() {
         Fence fence = store.held();
         assertThat(store.calls.begin(fence, SEND, PaymentRead.NOT_READ, 0, send -> null))
-                .isInstanceOf(Refused.class);
+                .isInstanceOf(Rejected.class);
         store.begin(fence, SEND);
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.state()).isEqualTo(RefundState.READY);
@@ -248,9 +248,9 @@ class FencedWritesTest {
     }
 
     @Test
-    void send_without_a_reply_is_looked_up() {
+    void send_without_a_response_is_looked_up() {
         Fence fence = store.sending();
-        store.endedWithoutReply(fence, new Unknown("timeout"));
+        store.endedWithoutResponse(fence, new Unknown("timeout"));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(RECONCILE);
         assertThat(refund.reason()).isEqualTo("outcome unknown: timeout");
@@ -260,7 +260,7 @@ class FencedWritesTest {
     @CsvSource({"PT10M, PT10M", "P999999999999D, PT1H"})
     void send_that_never_left_is_repeated_after_the_wait_that_was_asked_for(Duration asked, Duration obeyed) {
         Fence fence = store.sending();
-        store.endedWithoutReply(fence, new NotSent("rate_limited", asked));
+        store.endedWithoutResponse(fence, new NotSent("rate_limited", asked));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(SEND);
         assertThat(refund.dueIn()).isEqualTo(obeyed);
@@ -270,7 +270,7 @@ class FencedWritesTest {
     void call_that_was_never_begun_is_not_sent_and_no_copy_can_begin_after_the_write() {
         Fence fence = store.held();
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(SEND);
-        assertThat(store.begin(fence, SEND)).isEqualTo(new BeginAnswer.Superseded());
+        assertThat(store.begin(fence, SEND)).isEqualTo(new BeginCallResult.Superseded());
     }
 
     @ParameterizedTest

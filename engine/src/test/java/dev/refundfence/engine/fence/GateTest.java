@@ -11,8 +11,8 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
@@ -136,7 +136,7 @@ class GateTest {
         Reports.dashboardRefund(store, payment, 1_500);
 
         assertThat(store.decide(store.proposal(job, Resolution.SEND_AGAIN, Details.NONE)))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
 
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
     }
@@ -156,20 +156,20 @@ class GateTest {
 
     private void assertSendNeedsReview(ReviewReason reason) {
         Fence fence = store.claimed(job);
-        assertThat(store.begin(fence, SEND)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(store.begin(fence, SEND)).isInstanceOf(BeginCallResult.Rejected.class);
         store.writes.write(fence);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(reason);
     }
 
     private void assertSendBegins() {
-        assertThat(store.begin(store.claimed(job), SEND)).isInstanceOf(BeginAnswer.Begun.class);
+        assertThat(store.begin(store.claimed(job), SEND)).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     private long propose(Resolution resolution) {
-        ResolutionAnswer answer = store.resolutions.propose(
+        ResolutionResult answer = store.resolutions.propose(
                 store.proposal(job, resolution, Details.NONE), Resolutions.DecisionMode.SINGLE);
         return switch (answer) {
-            case ResolutionAnswer.AwaitingApproval(long id) -> id;
+            case ResolutionResult.AwaitingApproval(long id) -> id;
             default -> throw new AssertionError(answer);
         };
     }

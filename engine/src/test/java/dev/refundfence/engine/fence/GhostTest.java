@@ -1,8 +1,8 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
-import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
+import static dev.refundfence.refund.ClaimResult.Result.CLOSED;
+import static dev.refundfence.refund.WriteResult.Result.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,10 +16,10 @@ import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -86,7 +86,7 @@ class GhostTest {
         refund.row.setNextRunAt(refund.now());
         refund.row.setClaimId(null);
         refund.row.setLeaseUntil(null);
-        // Else a CHECK of the schema would refuse the row, and not the fence.
+        // Else a CHECK of the schema would reject the row, and not the fence.
         refund.row.setClosedAt(null);
         return refund;
     }
@@ -108,22 +108,22 @@ class GhostTest {
         assertThat(damaged.getNextAction()).isEqualTo(NextAction.SEND);
         assertThat(damaged.getProviderRefundId()).isEqualTo("pr-" + old.jobId());
         assertThat(store.rows.paymentOf(old.jobId()).getRefundedMinor()).isEqualTo(1_500);
-        assertThat(store.begin(store.claimed(old.jobId()), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
+        assertThat(store.begin(store.claimed(old.jobId()), NextAction.SEND)).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
     void ghost_with_the_fence_finds_the_refund_taken_over_and_changes_no_row() {
         Fence old = store.sending();
         Fence successor = haunt(AUTOCOMMIT, withTheFence(old), () -> takingOver(old));
-        assertThat(store.begin(successor, NextAction.RECONCILE)).isInstanceOf(BeginAnswer.Begun.class);
+        assertThat(store.begin(successor, NextAction.RECONCILE)).isInstanceOf(BeginCallResult.Begun.class);
         assertThat(complete(successor).result()).isEqualTo(APPLIED);
     }
 
     @Test
-    void ghost_without_the_fence_takes_the_refund_from_its_holder_and_its_reply_is_not_booked() {
+    void ghost_without_the_fence_takes_the_refund_from_its_holder_and_its_response_is_not_booked() {
         Fence old = store.sending();
         Fence successor = haunt(AUTOCOMMIT, withoutTheFence(old), () -> takingOver(old));
-        assertThat(complete(successor)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(complete(successor)).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.job(old.jobId()).getNextAction()).isEqualTo(NextAction.SEND);
     }
 
@@ -136,11 +136,11 @@ class GhostTest {
         assertThat(row.getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 
-    private static Callable<WriteAnswer> completing(Fence holder) {
+    private static Callable<WriteResult> completing(Fence holder) {
         return () -> complete(holder);
     }
 
-    private static WriteAnswer complete(Fence holder) {
+    private static WriteResult complete(Fence holder) {
         return store.write(holder, new Decision.Complete("pr-" + holder.jobId()));
     }
 

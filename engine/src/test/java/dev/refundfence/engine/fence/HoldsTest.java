@@ -18,7 +18,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.Requester;
@@ -28,8 +28,8 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.ClaimResult.Result;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -64,7 +64,7 @@ class HoldsTest {
 
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
         assertThat(store.rows.job(job).getPendingReason()).isNull();
-        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
+        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
@@ -191,7 +191,7 @@ class HoldsTest {
     void held_refund_can_be_cancelled() {
         report(OPEN);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
         assertThat(store.rows.job(job).getWaitsFor()).isNull();
     }
 

@@ -11,7 +11,7 @@ import dev.refundfence.engine.model.Script;
 import dev.refundfence.engine.model.Script.Line;
 import dev.refundfence.engine.model.Script.Outcome;
 import dev.refundfence.engine.model.Script.Request;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
@@ -71,7 +71,7 @@ final class ScriptRun implements AutoCloseable {
             List<String> answers = answers(line, sessions);
             Outcome real = new Outcome(answers, refund.standing(connections.getLast()));
             if (!line.isTime() && !line.allowed().contains(real)) {
-                // The code is stricter than the model here: it refuses a transfer until a look-up has checked the hint.
+                // The code is stricter than the model here: it rejects a transfer until a lookup has checked the hint.
                 // The model has recorded the transfer, so the rest of the script cannot be compared.
                 boolean transferMustWait = answers.equals(List.of(Obstacle.MAY_BE_PAID.name()))
                         && line.requests().getFirst().operation() instanceof Operation.Resolve resolving
@@ -109,7 +109,7 @@ final class ScriptRun implements AutoCloseable {
                         replays.key().length(),
                         replays.key().life(),
                         contract == Contract.ONLY_RESEND ? Resend.REPLAYS_ACCEPTED : Resend.EXECUTES_FAILED_AGAIN);
-            case NO_PROMISE, NO_LOOK_UP ->
+            case NO_PROMISE, NO_LOOKUP ->
                 new KeyPromise(replays.key().alphabet(), replays.key().length(), Duration.ZERO, Resend.NO_PROMISE);
         };
         // In the model a polling interval holds nothing up.
@@ -117,7 +117,7 @@ final class ScriptRun implements AutoCloseable {
         TimeLimits patience = new TimeLimits(
                 usual.maxInFlight(), List.of(Duration.ofNanos(1_000)), usual.pendingFor(), usual.unknownFor());
         LookupPromise byKey = replays.lookup();
-        LookupPromise lookup = !contract.hasLookUp()
+        LookupPromise lookup = !contract.hasLookup()
                 ? new LookupPromise(List.of(), byKey.visibilityDelay(), byKey.notFoundTimes(), byKey.notFoundSpan(), 3)
                 : byKey;
         return new ProviderContract(key, lookup, patience, replays.httpLimits(), replays.capabilities());

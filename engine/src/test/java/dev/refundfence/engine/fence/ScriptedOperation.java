@@ -7,7 +7,7 @@ import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.model.CallOutcome;
 import dev.refundfence.engine.model.ClaimKind;
 import dev.refundfence.engine.model.Event;
@@ -16,21 +16,21 @@ import dev.refundfence.engine.model.WriteDecision;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +39,7 @@ import java.util.UUID;
 /** Runs the model's operations on the real store, and converts the results to the model's terms. */
 record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
 
-    private static final Reply WORDS = new Reply("200", null, "{}");
+    private static final Response WORDS = new Response("200", null, "{}");
 
     String carryOut(Operation operation) {
         return switch (operation) {
@@ -60,14 +60,14 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String claim(Operation.Claim claim) {
-        ClaimAnswer answer = session.claims.claim(refund.key, refund.claim(claim.claim()), null);
+        ClaimResult answer = session.claims.claim(refund.key, refund.claim(claim.claim()), null);
         return answer.fence() == null
                 ? answer.result().word()
                 : answer.refund().nextAction().word() + " " + answer.fence().attempt();
     }
 
     private String begin(Operation.Holder holder) {
-        BeginAnswer answer = StoreFixture.begin(session.calls, fence(holder), kind(holder));
+        BeginCallResult answer = StoreFixture.begin(session.calls, fence(holder), kind(holder));
         return AnswerWord.of(answer);
     }
 
@@ -86,7 +86,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             case PENDING -> new ProviderOutcome.Pending(refundId(false), "in the queue");
             case DECLINED -> new ProviderOutcome.Declined("card_gone");
             case NOT_FOUND -> new ProviderOutcome.NotFound("key");
-            case NOT_SENT -> new ProviderOutcome.NotSent("refused");
+            case NOT_SENT -> new ProviderOutcome.NotSent("rejected");
             case UNKNOWN -> new ProviderOutcome.Unknown("timeout");
             case THROTTLED -> new ProviderOutcome.NotSent("too_many_requests", Duration.ofHours(1));
             case NONE -> throw new IllegalArgumentException("nobody hears " + answer);
@@ -102,7 +102,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             read.append(reading(locked, FencedWrites.decide(locked, contract) instanceof Decision.Complete));
             return decision(write.decision(), locked);
         };
-        WriteAnswer answer = ClosingSteps.follow(
+        WriteResult answer = ClosingSteps.follow(
                 verdict(write.decision()), verdict -> session.writes.write(fence(write.holder()), verdict, policy));
         return answer.result().word() + read;
     }
@@ -153,25 +153,25 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         Proposal.Justification grounds =
                 new Proposal.Justification("seen", "line " + UUID.randomUUID() + " of the script");
         String seen = resolving.version() == null ? version() : refund.versions.get(resolving.version());
-        ResolutionAnswer answer = session.resolutions.propose(
+        ResolutionResult answer = session.resolutions.propose(
                 new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),
                 Resolutions.DecisionMode.SINGLE);
-        if (answer instanceof ResolutionAnswer.AwaitingApproval waiting) {
+        if (answer instanceof ResolutionResult.AwaitingApproval waiting) {
             String effect = new Reviews(store.transactions)
                     .proposals(List.of(waiting.id()))
                     .getFirst()
                     .effect();
             answer = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.DecisionMode.SINGLE);
         }
-        if (!(answer instanceof ResolutionAnswer.Refused refused)) {
+        if (!(answer instanceof ResolutionResult.Rejected rejected)) {
             return AnswerWord.of(answer);
         }
         // Both refuse to call such a refund unpaid. Only the code knows the case, and so names the outflow as the
         // reason.
-        boolean isAboutThatCase = refused.obstacle() == Obstacle.OUTFLOW_COUNTS
+        boolean isAboutThatCase = rejected.obstacle() == Obstacle.PAYOUT_RECORDED
                 && resolution == Resolution.CONFIRM_NOTHING_MOVED
                 && refund.awaitsSuccess(store.transactions);
-        return (isAboutThatCase ? Obstacle.NOT_APPLICABLE : refused.obstacle()).name();
+        return (isAboutThatCase ? Obstacle.NOT_APPLICABLE : rejected.obstacle()).name();
     }
 
     private String tell(Operation.StoreEvent tell) {
@@ -181,7 +181,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 event == Event.SUCCESS_PROOF || event == Event.SUCCESS_HINT
                         ? CallOutcome.SUCCEEDED
                         : CallOutcome.FAILED);
-        InboxAnswer answer = session.events.store(
+        InboxResult answer = session.events.store(
                 new Origin(
                         StoreFixture.LEDGER,
                         StoreFixture.ACCOUNT,
@@ -193,7 +193,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                         new ProviderEvent.RefundRef(refund.providerKey, null),
                         send -> outcome,
                         WORDS));
-        refund.told(event, ((InboxAnswer.Matched) answer).observationId());
+        refund.told(event, ((InboxResult.Matched) answer).observationId());
         return "stored";
     }
 

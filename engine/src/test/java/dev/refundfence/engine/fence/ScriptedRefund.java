@@ -24,7 +24,7 @@ import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +66,7 @@ final class ScriptedRefund {
 
     ScriptedRefund(StoreFixture store) {
         ValidRefundRequest request = StoreFixture.request(store.payment(), AMOUNT);
-        id = ((AcceptAnswer.Accepted) store.acceptances.accept(request))
+        id = ((IntakeResult.Accepted) store.acceptances.accept(request))
                 .refund()
                 .jobId();
         key = request.key();
@@ -163,11 +163,11 @@ final class ScriptedRefund {
                 .stream()
                 .mapToInt(row -> row.value2() == null
                         ? events.get(row.value1()).bit()
-                        : Event.bitOfReply(row.value2().intValue()))
+                        : Event.bitOfResponse(row.value2().intValue()))
                 .sum();
     }
 
-    /** Until a claim ends, the outcome of its successful send is only in the reply. */
+    /** Until a claim ends, the outcome of its successful send is only in the response. */
     private static @Nullable OutcomeKind outcome(DSLContext sql, RefundAttemptsRecord row) {
         return row.getOutcome() != null || row.getEndedAs() != null || row.getCalledAt() == null
                 ? row.getOutcome()

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
-import static dev.refundfence.refund.ClaimAnswer.Result.BUSY;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
-import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
-import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
+import static dev.refundfence.refund.ClaimResult.Result.BUSY;
+import static dev.refundfence.refund.ClaimResult.Result.CLOSED;
+import static dev.refundfence.refund.WriteResult.Result.ALREADY_APPLIED;
+import static dev.refundfence.refund.WriteResult.Result.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,10 +22,10 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
 import java.util.List;
@@ -62,9 +62,9 @@ class SeedScenarioTest {
         store.close();
     }
 
-    /** The send was executed, and its worker stalls before storing the reply. */
-    private Paused<ProviderOutcome> stalledWithItsReply(Fence fence) {
-        return Paused.at(PausePoint.REPLY_RECEIVED, () -> old.send(fence));
+    /** The send was executed, and its worker stalls before storing the response. */
+    private Paused<ProviderOutcome> stalledWithItsResponse(Fence fence) {
+        return Paused.at(PausePoint.RESPONSE_RECEIVED, () -> old.send(fence));
     }
 
     private void isPaidOnce(Fence fence, String... heard) {
@@ -85,13 +85,13 @@ class SeedScenarioTest {
     @MethodSource("everyDecision")
     void zombie_that_wakes_after_its_successor_closed_changes_no_row(Decision late) {
         Fence lost = store.held();
-        try (Paused<ProviderOutcome> zombie = stalledWithItsReply(lost)) {
+        try (Paused<ProviderOutcome> zombie = stalledWithItsResponse(lost)) {
             Fence newest = store.takenOver(lost);
             assertThat(successor.lookUpAndWrite(newest).result()).isEqualTo(APPLIED);
             RefundJobsRecord closed = store.rows.job(lost.jobId());
 
             zombie.goOn();
-            assertThat(store.write(lost, late)).isEqualTo(WriteAnswer.SUPERSEDED);
+            assertThat(store.write(lost, late)).isEqualTo(WriteResult.SUPERSEDED);
             assertThat(store.rows.job(lost.jobId())).isEqualTo(closed);
         }
         isPaidOnce(lost, "lookup 2 succeeded", "send 1 succeeded");
@@ -128,7 +128,7 @@ class SeedScenarioTest {
     @Test
     void holder_whose_lease_expired_without_a_takeover_completes_and_a_late_claimer_leaves() {
         Fence slow = store.held();
-        try (Paused<ProviderOutcome> stalled = stalledWithItsReply(slow)) {
+        try (Paused<ProviderOutcome> stalled = stalledWithItsResponse(slow)) {
             store.rows.leaseIsOver(slow.jobId());
             stalled.goOn();
             assertThat(old.write(slow).result()).isEqualTo(APPLIED);
@@ -137,11 +137,11 @@ class SeedScenarioTest {
         isPaidOnce(slow, "send 1 succeeded");
     }
 
-    /** See docs/explanation/fencing.md, "The lost reply". */
+    /** See docs/explanation/fencing.md, "The lost response". */
     @Test
-    void refund_whose_reply_was_cut_is_found_by_its_key_and_not_sent_again() {
+    void refund_whose_response_was_cut_is_found_by_its_key_and_not_sent_again() {
         Fence first = store.held();
-        provider.losesNextReply();
+        provider.losesNextResponse();
         assertThat(old.sendAndWrite(first).result()).isEqualTo(APPLIED);
         Fence second = claimedNext(first);
         assertThat(successor.lookUpAndWrite(second).result()).isEqualTo(APPLIED);
@@ -151,11 +151,11 @@ class SeedScenarioTest {
         isPaidOnce(first, "lookup 2 succeeded");
     }
 
-    /** See docs/explanation/fencing.md, "The lost reply": here the reply comes after all, when nobody waits for it. */
+    /** See docs/explanation/fencing.md, "The lost response": here the response comes after all, when nobody waits for it. */
     @Test
-    void reply_that_comes_when_its_call_was_given_up_becomes_an_observation_and_moves_nothing() {
+    void response_that_comes_when_its_call_was_given_up_becomes_an_observation_and_moves_nothing() {
         Fence first = store.held();
-        try (Paused<ProviderOutcome> late = stalledWithItsReply(first)) {
+        try (Paused<ProviderOutcome> late = stalledWithItsResponse(first)) {
             assertThat(successor.write(first).result()).isEqualTo(APPLIED);
             Fence second = claimedNext(first);
             successor.lookUpAndWrite(second);
@@ -171,7 +171,7 @@ class SeedScenarioTest {
     /** The claim that follows a wait. */
     private Fence claimedNext(Fence before) {
         store.rows.isDue(before.jobId());
-        ClaimAnswer claimed = store.claim(before.jobId());
+        ClaimResult claimed = store.claim(before.jobId());
         assertThat(claimed.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
         return claimed.fence();
     }
@@ -228,7 +228,7 @@ class SeedScenarioTest {
     @Test
     void success_received_after_the_lease_and_before_a_takeover_is_kept_and_books_the_refund() {
         Fence slow = store.held();
-        try (Paused<ProviderOutcome> stalled = stalledWithItsReply(slow)) {
+        try (Paused<ProviderOutcome> stalled = stalledWithItsResponse(slow)) {
             store.rows.leaseIsOver(slow.jobId());
             stalled.goOn();
             assertThat(store.rows.observations(slow.jobId())).containsExactly("send 1 succeeded");
@@ -242,12 +242,12 @@ class SeedScenarioTest {
     @Test
     void success_received_after_a_takeover_is_kept_and_books_nothing_but_its_successor_evaluates_it() {
         Fence slow = store.held();
-        try (Paused<ProviderOutcome> stalled = stalledWithItsReply(slow)) {
+        try (Paused<ProviderOutcome> stalled = stalledWithItsResponse(slow)) {
             Fence newest = store.takenOver(slow);
             RefundJobsRecord taken = store.rows.job(slow.jobId());
             stalled.goOn();
             assertThat(store.rows.observations(slow.jobId())).containsExactly("send 1 succeeded");
-            assertThat(old.write(slow)).isEqualTo(WriteAnswer.SUPERSEDED);
+            assertThat(old.write(slow)).isEqualTo(WriteResult.SUPERSEDED);
             assertThat(store.rows.job(slow.jobId())).isEqualTo(taken);
 
             // The old holder's call result decides for the new holder, which makes no call.
@@ -261,7 +261,7 @@ class SeedScenarioTest {
     @Test
     void steps_that_all_run_again_on_another_worker_do_not_send_again() {
         Fence first = store.held();
-        try (Paused<ProviderOutcome> dead = stalledWithItsReply(first)) {
+        try (Paused<ProviderOutcome> dead = stalledWithItsResponse(first)) {
             Fence same = successor
                     .claim(store.rows.key(first.jobId()), first.claimId())
                     .fence();

@@ -2,8 +2,8 @@ package dev.refundfence.engine.fence;
 
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
+import static dev.refundfence.provider.ReviewReason.DECLINE_UNCLEAR;
 import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
-import static dev.refundfence.provider.ReviewReason.REFUSAL_UNCLEAR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -20,8 +20,8 @@ import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.Resolution;
@@ -93,7 +93,7 @@ class TopUpTest {
         call(jobs.getFirst(), SEND, NO_MONEY);
         assertThat(balances.list()).extracting(LowBalance::refunds).containsExactly(1);
         assertThat(balances.releaseToppedUp(2))
-                .as("refused again after the top-up")
+                .as("rejected again after the top-up")
                 .isEmpty();
     }
 
@@ -137,7 +137,7 @@ class TopUpTest {
         assertThat(store.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
                         Resolutions.DecisionMode.BULK))
-                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+                .isInstanceOf(ResolutionResult.AwaitingApproval.class);
 
         topUp();
 
@@ -145,7 +145,7 @@ class TopUpTest {
     }
 
     @Test
-    void the_earlier_failure_says_nothing_about_a_lost_reply_under_the_new_key() {
+    void the_earlier_failure_says_nothing_about_a_lost_response_under_the_new_key() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         release();
@@ -174,9 +174,9 @@ class TopUpTest {
 
         store.answered(stalled, SEND, new Pending("pr-1", "received"));
         String payment = "debit-" + store.rows.job(job).getPaymentId();
-        var refused = new ParsedRefund(
+        var rejected = new ParsedRefund(
                 "pr-1", first, payment, AMOUNT, ReportedRefund.Status.FAILED, "low", INSUFFICIENT_BALANCE);
-        new EvidenceInbox(store.transactions).store(WEBHOOKS, refused.toEvent("again", "{}"));
+        new EvidenceInbox(store.transactions).store(WEBHOOKS, rejected.toEvent("again", "{}"));
         store.rows.goesBy(job, "2 HOUR");
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         store.rows.goesBy(job, "1 MINUTE");
@@ -203,7 +203,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_refused_key_is_kept_until_the_provider_replays_its_refusal() {
+    void a_rejected_key_is_kept_until_the_provider_replays_its_rejection() {
         long job = waiting(NO_MONEY);
         String first = key(job);
         release();
@@ -217,7 +217,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_replayed_refusal_answers_an_earlier_send_whose_own_result_comes_late() {
+    void a_replayed_rejection_answers_an_earlier_send_whose_own_result_comes_late() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -232,7 +232,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_replayed_refusal_renews_no_key_while_a_later_send_is_unanswered() {
+    void a_replayed_rejection_renews_no_key_while_a_later_send_is_unanswered() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -242,14 +242,14 @@ class TopUpTest {
         store.toReview(store.claimed(job));
 
         assertThat(store.decide(store.proposal(job, Resolution.SEND_AGAIN, Details.NONE)))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
         store.claimed(job);
 
         assertThat(key(job)).isEqualTo(first);
     }
 
     @Test
-    void a_replayed_refusal_answers_no_send_under_an_earlier_key() {
+    void a_replayed_rejection_answers_no_send_under_an_earlier_key() {
         long job = store.accepted();
         Fence stalled = stalledSend(job);
         call(job, SEND, failed("pr-1"));
@@ -289,29 +289,29 @@ class TopUpTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_refund_that_is_reported_as_both_refused_and_paid_is_not_sent_again(boolean refusalFirst) {
+    void a_refund_that_is_reported_as_both_rejected_and_paid_is_not_sent_again(boolean rejectionFirst) {
         long job = waiting(new Pending("pr-1", "received"));
         List<ProviderOutcome> events = List.of(failed("pr-1"), new ProviderOutcome.Succeeded("pr-1"));
-        (refusalFirst ? events : events.reversed()).forEach(event -> store.evidenceArrived(job, event, true));
+        (rejectionFirst ? events : events.reversed()).forEach(event -> store.evidenceArrived(job, event, true));
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         release();
 
         assertThat(begin(store.claimed(job), SEND))
                 .isInstanceOfSatisfying(
-                        BeginAnswer.Refused.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(StopReason.OTHER_MONEY_UNCONFIRMED));
+                        BeginCallResult.Rejected.class,
+                        rejected -> assertThat(rejected.reason()).isEqualTo(StopReason.EXTERNAL_MONEY_UNCONFIRMED));
     }
 
     @Test
-    void a_look_up_does_not_turn_a_newer_refusal_back_into_a_low_balance() {
+    void a_lookup_does_not_turn_a_newer_rejection_back_into_a_low_balance() {
         long job = waiting(NO_MONEY);
         release();
-        call(job, SEND, new Declined("not_allowed", REFUSAL_UNCLEAR, false));
+        call(job, SEND, new Declined("not_allowed", DECLINE_UNCLEAR, false));
 
         store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
 
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUSAL_UNCLEAR);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.DECLINE_UNCLEAR);
         assertThat(balances.list()).isEmpty();
     }
 
@@ -319,9 +319,9 @@ class TopUpTest {
         return new Failed(id, "low", INSUFFICIENT_BALANCE);
     }
 
-    private long waiting(ProviderOutcome firstReply) {
+    private long waiting(ProviderOutcome firstResponse) {
         long job = store.accepted();
-        call(job, SEND, firstReply);
+        call(job, SEND, firstResponse);
         return job;
     }
 
@@ -337,13 +337,13 @@ class TopUpTest {
 
     private void call(long job, NextAction kind, ProviderOutcome outcome) {
         Fence fence = store.claimed(job);
-        if (begin(fence, kind) instanceof BeginAnswer.Begun) {
+        if (begin(fence, kind) instanceof BeginCallResult.Begun) {
             store.answered(fence, kind, outcome);
         }
         writes.write(fence);
     }
 
-    private BeginAnswer begin(Fence fence, NextAction kind) {
+    private BeginCallResult begin(Fence fence, NextAction kind) {
         return StoreFixture.begin(calls, fence, kind);
     }
 

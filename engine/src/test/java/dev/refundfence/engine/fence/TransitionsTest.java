@@ -20,7 +20,7 @@ import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
@@ -88,13 +88,13 @@ class TransitionsTest {
     private static long take(RefundTransitions.Row row) {
         return switch (row.cause()) {
             case ACCEPTED -> store.accepted();
-            case REFUSED -> refused();
+            case REJECTED -> rejected();
             case DECLARED -> declared();
             case CLAIMED -> store.held().jobId();
             case TAKEN_OVER -> store.takenOver(store.held()).jobId();
             case COMPLETED -> completed(store.sending());
             case RESCHEDULED -> rescheduled(store.sending());
-            case FAILED -> failed(store.refused());
+            case FAILED -> failed(store.rejected());
             case DISPUTE_LOST -> chargedBack(store.accepted());
             case REVIEW -> reviewed(store.sending());
             case CANCELLED -> row.from() == null ? cancelledBeforeRequest() : cancelled(in(row.from()));
@@ -254,11 +254,11 @@ class TransitionsTest {
     }
 
     private static long decided(long job, Resolution resolution, Details details) {
-        assertThat(store.decide(store.proposal(job, resolution, details))).isInstanceOf(ResolutionAnswer.Applied.class);
+        assertThat(store.decide(store.proposal(job, resolution, details))).isInstanceOf(ResolutionResult.Applied.class);
         return job;
     }
 
-    private static long refused() {
+    private static long rejected() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
         store.acceptances.accept(request);
         return store.rows.jobId(request.key());

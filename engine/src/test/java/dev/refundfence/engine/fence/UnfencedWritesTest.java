@@ -36,12 +36,12 @@ class UnfencedWritesTest {
         long id = store.held().jobId();
         store.rows.execute("UPDATE refund_jobs SET state = 'ready' WHERE id = " + id);
 
-        assertRefused(id, UnfencedWritesTest::cancel).hasMessageContaining("changed under its lock");
+        assertRejected(id, UnfencedWritesTest::cancel).hasMessageContaining("changed under its lock");
     }
 
     @Test
     void refund_that_has_moved_since_it_was_loaded_is_not_moved_again() {
-        assertRefused(store.accepted(), stale -> {
+        assertRejected(store.accepted(), stale -> {
                     cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
                     cancel(stale);
                 })
@@ -50,7 +50,7 @@ class UnfencedWritesTest {
 
     @Test
     void refund_that_has_moved_since_it_was_loaded_gets_no_wake_up() {
-        assertRefused(store.accepted(), stale -> {
+        assertRejected(store.accepted(), stale -> {
                     cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
                     stale.row.setWakeAt(stale.now().plusSeconds(60));
                     stale.saveWakeUpIfChanged();
@@ -61,7 +61,7 @@ class UnfencedWritesTest {
     @ParameterizedTest
     @ValueSource(strings = {"state", "attempt", "claim_id", "lease_until"})
     void change_of_the_schedule_cannot_write_a_column_of_the_fence(String column) {
-        assertRefused(store.held().jobId(), refund -> {
+        assertRejected(store.held().jobId(), refund -> {
                     refund.row.touched(column, true);
                     refund.saveSchedule();
                 })
@@ -70,7 +70,7 @@ class UnfencedWritesTest {
 
     @Test
     void copy_of_the_row_cannot_store_itself() {
-        assertRefused(store.held().jobId(), refund -> {
+        assertRejected(store.held().jobId(), refund -> {
                     var copy = refund.row();
                     copy.setAttempt(9L);
                     copy.update();
@@ -83,7 +83,7 @@ class UnfencedWritesTest {
     }
 
     /** Locks the refund, expects {@code write} to throw, and rolls back. */
-    private static AbstractThrowableAssert<?, ?> assertRefused(long jobId, Consumer<LockedRefund> write) {
+    private static AbstractThrowableAssert<?, ?> assertRejected(long jobId, Consumer<LockedRefund> write) {
         return store.transactions.read(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, jobId);
             return assertThatThrownBy(() -> write.accept(refund));

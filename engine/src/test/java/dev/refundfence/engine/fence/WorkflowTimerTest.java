@@ -8,7 +8,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class WorkflowTimerTest {
         long job = rescheduledBy(AN_HOUR).jobId();
         Instant dueAt = store.rows.job(job).getDueAt();
 
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.NOT_DUE);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.NOT_DUE);
 
         assertThat(store.rows.job(job).getDueAt()).isEqualTo(dueAt);
     }

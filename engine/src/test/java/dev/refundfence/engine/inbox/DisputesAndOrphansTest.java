@@ -7,7 +7,7 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.inbox.WebhookInbox.Reading;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.review.Orphans.Orphan;
@@ -15,7 +15,7 @@ import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.WebhookMessage;
 import java.util.List;
 import java.util.UUID;
@@ -151,7 +151,7 @@ class DisputesAndOrphansTest {
                 refund + status,
                 new ProviderEvent.RefundRef(null, refund),
                 send -> new ProviderOutcome.Unknown(status),
-                new Reply(status, null, "{}"));
-        return ((InboxAnswer.Unmatched) events.store(LEDGER, event)).observationId();
+                new Response(status, null, "{}"));
+        return ((InboxResult.Unmatched) events.store(LEDGER, event)).observationId();
     }
 }

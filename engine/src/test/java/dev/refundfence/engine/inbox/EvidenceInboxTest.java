@@ -11,7 +11,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.fence.evidence.Observation;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.schema.tables.records.ProviderObservationsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutcomeKind;
@@ -22,7 +22,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
@@ -59,7 +59,7 @@ class EvidenceInboxTest {
     @Test
     void event_about_our_key_is_an_unread_hint_about_that_refund() {
         Fence fence = store.sending();
-        InboxAnswer.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
+        InboxResult.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
         assertThat(stored.refund().key()).isEqualTo(store.rows.key(fence.jobId()));
         assertThat(store.rows.dueLane(fence.jobId()))
                 .as("its holder will read it")
@@ -96,7 +96,7 @@ class EvidenceInboxTest {
         Fence fence = store.sending();
         ProviderEvent event = succeeded("twice-" + fence.jobId(), fence);
         stored(HINTING, event);
-        assertThat(events().store(HINTING, event)).isEqualTo(new InboxAnswer.Duplicate());
+        assertThat(events().store(HINTING, event)).isEqualTo(new InboxResult.Duplicate());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(1);
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
     }
@@ -105,17 +105,17 @@ class EvidenceInboxTest {
     void same_event_many_times_at_once_is_stored_once() {
         Fence fence = store.sending();
         ProviderEvent event = succeeded("storm-" + fence.jobId(), fence);
-        List<CompletableFuture<InboxAnswer>> all = IntStream.range(0, 8)
+        List<CompletableFuture<InboxResult>> all = IntStream.range(0, 8)
                 .mapToObj(i ->
                         CompletableFuture.supplyAsync(() -> events().store(HINTING, event), Thread::startVirtualThread))
                 .toList();
-        assertThat(all.stream().map(CompletableFuture::join).filter(InboxAnswer.Matched.class::isInstance))
+        assertThat(all.stream().map(CompletableFuture::join).filter(InboxResult.Matched.class::isInstance))
                 .hasSize(1);
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
     }
 
     @Test
-    void hint_of_a_success_keeps_a_refusal_from_closing_the_refund_without_a_look_up() {
+    void hint_of_a_success_keeps_a_rejection_from_closing_the_refund_without_a_lookup() {
         Fence fence = store.sending();
         stored(HINTING, succeeded("early-" + fence.jobId(), fence));
         store.answered(fence, NextAction.SEND, new Declined("card_gone"));
@@ -125,12 +125,12 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void hint_queues_a_refund_in_review_for_a_look_up_and_a_proof_spares_the_call() {
+    void hint_queues_a_refund_in_review_for_a_lookup_and_a_proof_spares_the_call() {
         Fence fence = store.sending();
         store.toReview(fence);
 
         stored(HINTING, succeeded("first-" + fence.jobId(), fence));
-        assertThat(store.rows.dueLane(fence.jobId())).isEqualTo(Lane.LOOK_UP);
+        assertThat(store.rows.dueLane(fence.jobId())).isEqualTo(Lane.LOOKUP);
 
         stored(PROVING, succeeded("second-" + fence.jobId(), fence));
         assertThat(store.rows.dueLane(fence.jobId())).isEqualTo(Lane.NO_CALL);
@@ -147,7 +147,7 @@ class EvidenceInboxTest {
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
         assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.observations(closed.jobId())).containsExactly("event null failed");
-        assertThat(store.rows.outflow("pr-" + closed.jobId()).getNextLookUpAt()).isNotNull();
+        assertThat(store.rows.outflow("pr-" + closed.jobId()).getNextLookupAt()).isNotNull();
     }
 
     @Test
@@ -157,7 +157,7 @@ class EvidenceInboxTest {
                 "id-" + closed.jobId(),
                 new RefundRef(null, "pr-" + closed.jobId()),
                 send -> new Succeeded("pr-" + closed.jobId()),
-                new Reply("OK", null, "{}"));
+                new Response("OK", null, "{}"));
         stored(HINTING, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
     }
@@ -202,12 +202,12 @@ class EvidenceInboxTest {
         String longId = "x".repeat(5_000) + fence.jobId();
         stored(HINTING, succeeded(longId + "a", fence));
         stored(HINTING, succeeded(longId + "b", fence));
-        assertThat(events().store(HINTING, succeeded(longId + "a", fence))).isEqualTo(new InboxAnswer.Duplicate());
+        assertThat(events().store(HINTING, succeeded(longId + "a", fence))).isEqualTo(new InboxResult.Duplicate());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(2);
     }
 
     @Test
-    void holder_of_the_next_look_up_decides_on_the_event_too() {
+    void holder_of_the_next_lookup_decides_on_the_event_too() {
         Fence lost = store.sending();
         stored(HINTING, succeeded("overtaken-" + lost.jobId(), lost));
         Fence successor = store.takenOver(lost);
@@ -221,16 +221,16 @@ class EvidenceInboxTest {
         return new EvidenceInbox(store.transactions);
     }
 
-    private static InboxAnswer.Matched stored(Origin teller, ProviderEvent event) {
-        InboxAnswer answer = events().store(teller, event);
-        assertThat(answer).isInstanceOf(InboxAnswer.Matched.class);
-        return (InboxAnswer.Matched) answer;
+    private static InboxResult.Matched stored(Origin teller, ProviderEvent event) {
+        InboxResult answer = events().store(teller, event);
+        assertThat(answer).isInstanceOf(InboxResult.Matched.class);
+        return (InboxResult.Matched) answer;
     }
 
-    private static InboxAnswer.Unmatched unmatched(Origin teller, ProviderEvent event) {
-        InboxAnswer answer = events().store(teller, event);
-        assertThat(answer).isInstanceOf(InboxAnswer.Unmatched.class);
-        return (InboxAnswer.Unmatched) answer;
+    private static InboxResult.Unmatched unmatched(Origin teller, ProviderEvent event) {
+        InboxResult answer = events().store(teller, event);
+        assertThat(answer).isInstanceOf(InboxResult.Unmatched.class);
+        return (InboxResult.Unmatched) answer;
     }
 
     private static ProviderEvent succeeded(String id, Fence fence) {
@@ -238,7 +238,7 @@ class EvidenceInboxTest {
     }
 
     private static ProviderEvent event(String id, String providerKey, Function<SendRequest, ProviderOutcome> meaning) {
-        return new ProviderEvent(id, new RefundRef(providerKey, null), meaning, new Reply("OK", null, "{}"));
+        return new ProviderEvent(id, new RefundRef(providerKey, null), meaning, new Response("OK", null, "{}"));
     }
 
     private static String key(Fence fence) {

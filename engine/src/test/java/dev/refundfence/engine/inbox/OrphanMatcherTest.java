@@ -1,6 +1,6 @@
 package dev.refundfence.engine.inbox;
 
-import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -11,12 +11,12 @@ import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer.Unmatched;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult.Unmatched;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderEvent.RefundRef;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
@@ -67,23 +67,23 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void change_reported_before_a_success_was_booked_makes_its_look_up_due() {
+    void change_reported_before_a_success_was_booked_makes_its_lookup_due() {
         Fence fence = store.held();
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(orphans.matchNext(10)).isEqualTo(1);
-        assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookUpAt()).isNotNull();
+        assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookupAt()).isNotNull();
     }
 
     @Test
-    void return_reported_before_a_success_was_booked_makes_its_look_up_due() {
+    void return_reported_before_a_success_was_booked_makes_its_lookup_due() {
         Fence fence = store.held();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
         new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(orphans.matchNext(10)).isEqualTo(1);
-        assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookUpAt()).isNotNull();
+        assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookupAt()).isNotNull();
     }
 
     @Test
@@ -144,7 +144,7 @@ class OrphanMatcherTest {
                 UUID.randomUUID().toString(),
                 new RefundRef(key, id),
                 send -> new Succeeded(id),
-                new Reply("OK", null, "{}"));
+                new Response("OK", null, "{}"));
         return ((Unmatched) new EvidenceInbox(store.transactions).store(teller, event)).observationId();
     }
 

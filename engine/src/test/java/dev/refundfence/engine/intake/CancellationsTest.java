@@ -1,8 +1,8 @@
 package dev.refundfence.engine.intake;
 
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
-import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
+import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
@@ -13,12 +13,12 @@ import dev.refundfence.engine.Together;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
-import dev.refundfence.refund.CancelAnswer.Cancelled;
-import dev.refundfence.refund.CancelAnswer.Closed;
-import dev.refundfence.refund.CancelAnswer.InProgress;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.CancellationResult.AlreadySent;
+import dev.refundfence.refund.CancellationResult.Cancelled;
+import dev.refundfence.refund.CancellationResult.Closed;
+import dev.refundfence.refund.CancellationResult.InProgress;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class CancellationsTest {
         return store.rows.key(job);
     }
 
-    private static CancelAnswer cancel(long job) {
+    private static CancellationResult cancel(long job) {
         return store.cancels.cancel(key(job));
     }
 
@@ -65,7 +65,7 @@ class CancellationsTest {
     @Test
     void cancel_repeated_gets_the_same_answer_and_changes_nothing() {
         long job = store.accepted();
-        CancelAnswer first = cancel(job);
+        CancellationResult first = cancel(job);
         RefundJobsRecord before = store.rows.job(job);
         assertThat(cancel(job)).isEqualTo(first);
         assertThat(store.rows.job(job)).isEqualTo(before);
@@ -83,10 +83,10 @@ class CancellationsTest {
     @Test
     void cancel_is_rejected_while_a_send_may_have_paid() {
         Fence fence = store.sending();
-        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
-        store.endedWithoutReply(fence, new ProviderOutcome.Unknown("timeout"));
+        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadySent.class);
+        store.endedWithoutResponse(fence, new ProviderOutcome.Unknown("timeout"));
         store.writes.write(fence);
-        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
+        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadySent.class);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.READY);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isEqualTo(1_500);
     }
@@ -111,7 +111,7 @@ class CancellationsTest {
         long job = store.accepted();
         RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
 
-        assertThat(store.cancels.cancel(foreign)).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
+        assertThat(store.cancels.cancel(foreign)).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.READY);
     }
 
@@ -133,7 +133,7 @@ class CancellationsTest {
     void operator_cannot_cancel_after_an_unanswered_send() {
         long job = store.inReview().jobId();
 
-        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(AlreadyBegun.class);
+        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(AlreadySent.class);
     }
 
     @Test
@@ -163,7 +163,7 @@ class CancellationsTest {
         long paid = store.closedAsSucceeded().jobId();
         RefundJobsRecord before = store.rows.job(sending);
 
-        assertThat(store.cancels.cancelFromWorkflow(key(sending))).isInstanceOf(AlreadyBegun.class);
+        assertThat(store.cancels.cancelFromWorkflow(key(sending))).isInstanceOf(AlreadySent.class);
         assertThat(store.cancels.cancelFromWorkflow(key(paid))).isInstanceOf(Closed.class);
 
         assertThat(store.rows.job(sending)).isEqualTo(before);
@@ -182,7 +182,7 @@ class CancellationsTest {
     void claim_and_cancel_at_the_same_time_have_one_winner() {
         long job = store.accepted();
         List<Object> answers = Together.run(List.of(() -> store.claim(job), () -> cancel(job)));
-        boolean claimed = ((ClaimAnswer) answers.get(0)).result() == CLAIMED;
+        boolean claimed = ((ClaimResult) answers.get(0)).result() == CLAIMED;
         boolean cancelled = answers.get(1) instanceof Cancelled;
         assertThat(claimed).isNotEqualTo(cancelled);
         assertThat(store.rows.job(job).getState().word()).isEqualTo(cancelled ? "cancelled" : "running");
@@ -193,13 +193,13 @@ class CancellationsTest {
     void refund_that_a_stored_proof_shows_as_paid_is_not_cancelled() {
         long job = store.accepted();
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
     }
 
     @Test
     void cancel_succeeds_if_the_send_never_left() {
         Fence fence = store.sending();
-        store.endedWithoutReply(fence, new NotSent("connection refused"));
+        store.endedWithoutResponse(fence, new NotSent("connection refused"));
         store.writes.write(fence);
 
         assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);

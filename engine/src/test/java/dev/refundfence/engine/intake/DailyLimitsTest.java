@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.report.ConsistencyCheck;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +27,10 @@ class DailyLimitsTest {
 
     private String ask(ValidRefundRequest request) {
         DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
-        AcceptAnswer answer = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
+        IntakeResult answer = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
                 .accept(request);
-        return answer instanceof AcceptAnswer.Refused refused
-                ? refused.code().word()
+        return answer instanceof IntakeResult.Rejected rejected
+                ? rejected.code().word()
                 : answer.getClass().getSimpleName();
     }
 
@@ -70,7 +70,7 @@ class DailyLimitsTest {
     }
 
     @Test
-    void repeats_and_refusals_use_nothing_up_and_a_refused_key_is_accepted_on_the_next_day() {
+    void repeats_and_rejections_use_nothing_up_and_a_rejected_key_is_accepted_on_the_next_day() {
         String payment = store.payment();
         ValidRefundRequest first = StoreFixture.request(payment, 900);
         ValidRefundRequest over = StoreFixture.request(payment, 101);

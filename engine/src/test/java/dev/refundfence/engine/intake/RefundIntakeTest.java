@@ -13,13 +13,13 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.AcceptAnswer.Accepted;
-import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
-import dev.refundfence.refund.AcceptAnswer.Conflict;
-import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.IntakeResult.Accepted;
+import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
+import dev.refundfence.refund.IntakeResult.Conflict;
+import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.ValidRefundRequest.Extras;
 import java.time.Duration;
@@ -134,58 +134,58 @@ class RefundIntakeTest {
     @Test
     void conflict_comes_before_every_fault_of_the_request() {
         store.acceptances.accept(StoreFixture.request("k-first", store.payment(), eur(1_500)));
-        AcceptAnswer answer = store.acceptances.accept(StoreFixture.request("k-first", "pay-nowhere", eur(-1)));
+        IntakeResult answer = store.acceptances.accept(StoreFixture.request("k-first", "pay-nowhere", eur(-1)));
         assertThat(answer).isInstanceOf(Conflict.class);
     }
 
     @Test
-    void faults_of_the_request_are_refused_in_the_documented_order_and_not_stored() {
+    void faults_of_the_request_are_rejected_in_the_documented_order_and_not_stored() {
         String payment = store.payment();
-        assertRefused(StoreFixture.request("pay-nowhere", -1), RefusalCode.PAYMENT_UNKNOWN);
-        assertRefused(StoreFixture.request("k-usd", payment, new Money(-1, "USD")), RefusalCode.CURRENCY_MISMATCH);
-        assertRefused(StoreFixture.request(payment, 0), RefusalCode.AMOUNT_INVALID);
-        assertRefused(StoreFixture.request(payment, -1), RefusalCode.AMOUNT_INVALID);
-        assertRefused(StoreFixture.request(payment, Money.MAX_MINOR + 1), RefusalCode.AMOUNT_INVALID);
+        assertRejected(StoreFixture.request("pay-nowhere", -1), RejectionCode.PAYMENT_UNKNOWN);
+        assertRejected(StoreFixture.request("k-usd", payment, new Money(-1, "USD")), RejectionCode.CURRENCY_MISMATCH);
+        assertRejected(StoreFixture.request(payment, 0), RejectionCode.AMOUNT_INVALID);
+        assertRejected(StoreFixture.request(payment, -1), RejectionCode.AMOUNT_INVALID);
+        assertRejected(StoreFixture.request(payment, Money.MAX_MINOR + 1), RejectionCode.AMOUNT_INVALID);
     }
 
     @Test
-    void amount_with_more_decimals_than_the_provider_takes_is_refused_and_never_rounded() {
+    void amount_with_more_decimals_than_the_provider_takes_is_rejected_and_never_rounded() {
         // The test contract takes TWD without decimals, ISO 4217 has two.
         String payment = store.payment(10_000, "TWD");
-        assertRefused(StoreFixture.request("k-twd", payment, new Money(1_550, "TWD")), RefusalCode.AMOUNT_INVALID);
+        assertRejected(StoreFixture.request("k-twd", payment, new Money(1_550, "TWD")), RejectionCode.AMOUNT_INVALID);
         assertThat(store.acceptances.accept(StoreFixture.request("k-twd", payment, new Money(1_500, "TWD"))))
                 .isInstanceOf(Accepted.class);
     }
 
     @Test
-    void part_of_a_payment_is_refused_where_the_provider_promises_no_partial_refunds() {
+    void part_of_a_payment_is_rejected_where_the_provider_promises_no_partial_refunds() {
         Capabilities wholeOnly = new Capabilities(false, false, Map.of());
         RefundIntake strict =
                 StoreFixture.intake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
         String payment = store.payment(10_000, "EUR");
-        Refused part = (Refused) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
-        assertThat(part.code()).isEqualTo(RefusalCode.AMOUNT_INVALID);
+        Rejected part = (Rejected) strict.accept(StoreFixture.request("k-part", payment, eur(9_999)));
+        assertThat(part.code()).isEqualTo(RejectionCode.AMOUNT_INVALID);
         assertThat(strict.accept(StoreFixture.request("k-part", payment, eur(10_000))))
                 .isInstanceOf(Accepted.class);
     }
 
     @Test
-    void stored_refusal_stays_after_the_balance_changed() {
+    void stored_rejection_stays_after_the_balance_changed() {
         String payment = store.payment();
         ValidRefundRequest tooMuch = StoreFixture.request(payment, 10_001);
-        Refused refused = (Refused) store.acceptances.accept(tooMuch);
-        assertThat(refused.code()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
+        Rejected rejected = (Rejected) store.acceptances.accept(tooMuch);
+        assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
         store.asOwner("UPDATE payments SET captured_minor = 20000 WHERE payment_id = '" + payment + "'");
-        assertThat(store.acceptances.accept(tooMuch)).isEqualTo(refused);
+        assertThat(store.acceptances.accept(tooMuch)).isEqualTo(rejected);
         long job = store.rows.jobId(tooMuch.key());
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("exceeds_refundable");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
-        assertThat(store.rows.causes(job)).containsExactly("refused");
+        assertThat(store.rows.causes(job)).containsExactly("rejected");
         assertThat(store.rows.events(job)).containsExactly("refund.failed");
     }
 
     @Test
-    void an_open_chargeback_refuses_only_what_would_not_fit_after_a_win() {
+    void an_open_chargeback_rejects_only_what_would_not_fit_after_a_win() {
         String payment = store.payment();
         var at = store.payments
                 .find(StoreFixture.SHOP, payment)
@@ -204,7 +204,7 @@ class RefundIntakeTest {
                         held -> assertThat(held.refund().waitsFor()).isEqualTo("held_disputed"));
         assertThat(store.acceptances.accept(StoreFixture.request(payment, 7_001)))
                 .isInstanceOfSatisfying(
-                        Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE));
+                        Rejected.class, r -> assertThat(r.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE));
     }
 
     @Test
@@ -215,7 +215,7 @@ class RefundIntakeTest {
         var terms = new Requester.Batch(1, "ann", true);
         var line = StoreFixture.request(payment, 3_000);
 
-        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptPreviewed(sql, line, terms, 0));
+        IntakeResult answer = store.transactions.read(sql -> store.acceptances.acceptPreviewed(sql, line, terms, 0));
 
         assertThat(((Accepted) answer).refund().waitsFor()).isEqualTo("held_disputed");
     }
@@ -223,11 +223,11 @@ class RefundIntakeTest {
     @Test
     void over_refund_by_twenty_concurrent_refunds_never_exceeds_what_was_captured() {
         String payment = store.payment();
-        List<AcceptAnswer> answers = Together.run(IntStream.range(0, 20)
+        List<IntakeResult> answers = Together.run(IntStream.range(0, 20)
                 .mapToObj(i -> Together.call(() -> store.acceptances.accept(StoreFixture.request(payment, 1_500))))
                 .toList());
         assertThat(answers).filteredOn(Accepted.class::isInstance).hasSize(6);
-        assertThat(answers).filteredOn(Refused.class::isInstance).hasSize(14);
+        assertThat(answers).filteredOn(Rejected.class::isInstance).hasSize(14);
         assertThat(store.payments.find(StoreFixture.SHOP, payment).orElseThrow().reservedMinor())
                 .isEqualTo(9_000);
     }
@@ -235,7 +235,7 @@ class RefundIntakeTest {
     @Test
     void same_key_at_the_same_time_is_accepted_once() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        List<AcceptAnswer> answers = Together.run(IntStream.range(0, 12)
+        List<IntakeResult> answers = Together.run(IntStream.range(0, 12)
                 .mapToObj(i -> Together.call(() -> store.acceptances.accept(request)))
                 .toList());
         assertThat(answers).filteredOn(Accepted.class::isInstance).hasSize(1);
@@ -245,30 +245,31 @@ class RefundIntakeTest {
     }
 
     @Test
-    void same_refusal_at_the_same_time_is_stored_once() {
+    void same_rejection_at_the_same_time_is_stored_once() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
-        List<AcceptAnswer> answers = Together.run(IntStream.range(0, 12)
+        List<IntakeResult> answers = Together.run(IntStream.range(0, 12)
                 .mapToObj(i -> Together.call(() -> store.acceptances.accept(request)))
                 .toList());
-        assertThat(answers).hasOnlyElementsOfType(Refused.class);
-        assertThat(store.rows.causes(store.rows.jobId(request.key()))).containsExactly("refused");
+        assertThat(answers).hasOnlyElementsOfType(Rejected.class);
+        assertThat(store.rows.causes(store.rows.jobId(request.key()))).containsExactly("rejected");
     }
 
     @Test
-    void provider_that_is_not_configured_here_is_named_and_refuses_nothing_for_ever() {
+    void provider_that_is_not_configured_here_is_named_and_rejects_nothing_for_ever() {
         RefundIntake elsewhere = StoreFixture.intake(store.transactions, provider -> null);
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Refused.class, refused -> {
-            assertThat(refused.code()).isEqualTo(RefusalCode.PROVIDER_UNKNOWN);
-            assertThat(refused.message()).contains("refunds.providers.ledger");
+        assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Rejected.class, rejected -> {
+            assertThat(rejected.code()).isEqualTo(RejectionCode.PROVIDER_UNKNOWN);
+            assertThat(rejected.message()).contains("refunds.providers.ledger");
         });
         assertThat(store.acceptances.accept(request)).isInstanceOf(Accepted.class);
         assertThat(elsewhere.accept(request)).isInstanceOf(AlreadyAccepted.class);
     }
 
-    private static void assertRefused(ValidRefundRequest request, RefusalCode code) {
+    private static void assertRejected(ValidRefundRequest request, RejectionCode code) {
         assertThat(store.acceptances.accept(request))
-                .isInstanceOfSatisfying(Refused.class, r -> assertThat(r.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        Rejected.class, r -> assertThat(r.code()).isEqualTo(code));
         int stored = store.transactions.read(sql -> sql.fetchCount(
                 REFUND_JOBS,
                 REFUND_JOBS.OPERATION_KEY.eq(request.key().operationKey().value())));

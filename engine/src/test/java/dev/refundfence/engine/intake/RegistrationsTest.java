@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,8 +31,8 @@ class RegistrationsTest {
     void rejects_funds_metals_and_old_currencies(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOfSatisfying(
-                        RegisterAnswer.Refused.class,
-                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.CURRENCY_INVALID));
+                        RegistrationResult.Rejected.class,
+                        rejected -> assertThat(rejected.code()).isEqualTo(RejectionCode.CURRENCY_INVALID));
     }
 
     @Test
@@ -40,20 +40,20 @@ class RegistrationsTest {
         // The test contract takes TWD without decimals, ISO 4217 has two.
         assertThat(register("pay-cents", "wallet/cents", new Money(150, "TWD")))
                 .isInstanceOfSatisfying(
-                        RegisterAnswer.Refused.class,
-                        refused -> assertThat(refused.message()).startsWith("captured_minor: "));
+                        RegistrationResult.Rejected.class,
+                        rejected -> assertThat(rejected.message()).startsWith("captured_minor: "));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"BGN", "ANG", "HRK", "SLL", "ZWL", "VES", "XOF", "XCD"})
     void accepts_current_and_recently_withdrawn_currencies(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
-                .isInstanceOf(RegisterAnswer.Registered.class);
+                .isInstanceOf(RegistrationResult.Registered.class);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "CREDENTIALS_REFUSED, correct them under refunds.providers.ledger",
+        "CREDENTIALS_REJECTED, correct them under refunds.providers.ledger",
         "UNREACHABLE, check refunds.providers.ledger.base-url"
     })
     void failed_read_names_the_setting(StopReason reason, String fix) {
@@ -63,13 +63,13 @@ class RegistrationsTest {
         var unread = new ValidPaymentRequest.ProviderRef("ledger", null, "wallet/unread");
 
         assertThat(registrations.register(new ValidPaymentRequest(StoreFixture.SHOP, "pay-unread", unread, null)))
-                .isInstanceOfSatisfying(RegisterAnswer.Refused.class, refused -> {
-                    assertThat(refused.code()).isEqualTo(RefusalCode.PROVIDER_UNAVAILABLE);
-                    assertThat(refused.message()).contains(fix);
+                .isInstanceOfSatisfying(RegistrationResult.Rejected.class, rejected -> {
+                    assertThat(rejected.code()).isEqualTo(RejectionCode.PROVIDER_UNAVAILABLE);
+                    assertThat(rejected.message()).contains(fix);
                 });
     }
 
-    private static RegisterAnswer register(String id, String atProvider, Money captured) {
+    private static RegistrationResult register(String id, String atProvider, Money captured) {
         return new Registrations(store.transactions, new ScriptedGateway().alone())
                 .register(new ValidPaymentRequest(
                         StoreFixture.SHOP,

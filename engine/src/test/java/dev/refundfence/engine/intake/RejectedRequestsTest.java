@@ -15,10 +15,10 @@ import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.intake.RejectedRequests.Group;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import java.util.UUID;
@@ -31,8 +31,9 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class RejectedRequestsTest {
 
-    private static final Refused UNKNOWN = new Refused(RefusalCode.PAYMENT_UNKNOWN, "payment_id: register it first");
-    private static final Refused MISMATCH = new Refused(RefusalCode.CURRENCY_MISMATCH, "currency: not USD");
+    private static final Rejected UNKNOWN =
+            new Rejected(RejectionCode.PAYMENT_UNKNOWN, "payment_id: register it first");
+    private static final Rejected MISMATCH = new Rejected(RejectionCode.CURRENCY_MISMATCH, "currency: not USD");
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
@@ -73,7 +74,7 @@ class RejectedRequestsTest {
 
         assertThat(List.of(dismiss(), dismiss())).containsExactly(true, false);
 
-        assertThat(reject(UNKNOWN).code()).isEqualTo(RefusalCode.OPERATION_KEY_CANCELLED);
+        assertThat(reject(UNKNOWN).code()).isEqualTo(RejectionCode.OPERATION_KEY_CANCELLED);
         assertThat(rejected.search(key)).isEmpty();
         assertThat(auditedActions()).containsExactly("dismiss_request");
         store.acceptances.accept(request);
@@ -89,7 +90,7 @@ class RejectedRequestsTest {
                     CompletableFuture.supplyAsync(this::dismiss, Thread::startVirtualThread);
             Blocked.untilWaiting(store, dismissal, "%operation_keys%");
 
-            assertThat(accept.goOn()).isInstanceOf(AcceptAnswer.Accepted.class);
+            assertThat(accept.goOn()).isInstanceOf(IntakeResult.Accepted.class);
             assertThat(dismissal.join()).isFalse();
         }
         assertThat(state()).isEqualTo(RefundState.READY);
@@ -131,11 +132,11 @@ class RejectedRequestsTest {
         assertThat(rejected.search("8761")).isEmpty();
     }
 
-    private Refused reject(Refused why) {
+    private Rejected reject(Rejected why) {
         return rejected.record(request.key(), request.paymentId(), 1_500L, "EUR", why);
     }
 
-    private void rejectForOtherCaller(String operationKey, String paymentId, Refused why) {
+    private void rejectForOtherCaller(String operationKey, String paymentId, Rejected why) {
         var refund = new RefundKey(new Caller(otherCaller), new OperationKey(operationKey));
         assertThat(rejected.record(refund, paymentId, 1_500L, "EUR", why)).isEqualTo(why);
     }

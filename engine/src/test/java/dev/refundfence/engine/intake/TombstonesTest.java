@@ -6,9 +6,9 @@ import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,7 @@ class TombstonesTest {
 
     @Test
     void late_request_is_stored_as_cancelled() {
-        assertThat(cancel()).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
+        assertThat(cancel()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
         assertThat(store.acceptances.exists(request.key())).isFalse();
 
         assertAnsweredCancelled(accept());
@@ -40,11 +40,11 @@ class TombstonesTest {
     @Test
     void repeats_change_nothing() {
         cancel();
-        assertThat(cancel()).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
+        assertThat(cancel()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
         accept();
 
         assertAnsweredCancelled(accept());
-        assertThat(cancel()).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(cancel()).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertNeverSent();
         assertThat(store.rows.events(store.rows.jobId(request.key()))).containsExactly("refund.cancelled");
@@ -60,17 +60,18 @@ class TombstonesTest {
 
     @Test
     void operators_cancel_leaves_no_tombstone() {
-        assertThat(store.cancels.cancelAsOperator(request.key(), "ann")).isInstanceOf(CancelAnswer.NotFound.class);
+        assertThat(store.cancels.cancelAsOperator(request.key(), "ann"))
+                .isInstanceOf(CancellationResult.NotFound.class);
 
-        assertThat(accept()).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(accept()).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @Test
     void request_waits_for_an_uncommitted_cancel() {
         try (var cancel = Paused.at(PausePoint.BEFORE_COMMIT, this::cancel)) {
-            CompletableFuture<AcceptAnswer> late = startAndAwaitKeyLock(this::accept);
+            CompletableFuture<IntakeResult> late = startAndAwaitKeyLock(this::accept);
 
-            assertThat(cancel.goOn()).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
+            assertThat(cancel.goOn()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
             assertAnsweredCancelled(late.join());
         }
         assertNeverSent();
@@ -79,10 +80,10 @@ class TombstonesTest {
     @Test
     void cancel_waits_for_an_uncommitted_request() {
         try (var accept = Paused.at(PausePoint.BEFORE_COMMIT, this::accept)) {
-            CompletableFuture<CancelAnswer> late = startAndAwaitKeyLock(this::cancel);
+            CompletableFuture<CancellationResult> late = startAndAwaitKeyLock(this::cancel);
 
-            assertThat(accept.goOn()).isInstanceOf(AcceptAnswer.Accepted.class);
-            assertThat(late.join()).isInstanceOf(CancelAnswer.Cancelled.class);
+            assertThat(accept.goOn()).isInstanceOf(IntakeResult.Accepted.class);
+            assertThat(late.join()).isInstanceOf(CancellationResult.Cancelled.class);
         }
         assertNeverSent();
     }
@@ -93,25 +94,25 @@ class TombstonesTest {
         return result;
     }
 
-    private CancelAnswer cancel() {
+    private CancellationResult cancel() {
         return store.cancels.cancel(request.key());
     }
 
-    private AcceptAnswer accept() {
+    private IntakeResult accept() {
         return store.acceptances.accept(request);
     }
 
-    private static void assertAnsweredCancelled(AcceptAnswer answer) {
+    private static void assertAnsweredCancelled(IntakeResult answer) {
         assertThat(answer)
                 .isInstanceOfSatisfying(
-                        AcceptAnswer.AlreadyAccepted.class,
+                        IntakeResult.AlreadyAccepted.class,
                         stored -> assertThat(stored.refund().state()).isEqualTo(RefundState.CANCELLED));
     }
 
     private void assertNeverSent() {
         long job = store.rows.jobId(request.key());
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLOSED);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
     }
 }

@@ -5,17 +5,17 @@ final class AttemptRow {
     int claimId;
     ClaimKind kind = ClaimKind.SEND;
     boolean called;
-    /** Whether this look-up began after max_in_flight had passed since the last send. */
+    /** Whether this lookup began after max_in_flight had passed since the last send. */
     boolean afterMaxInFlight;
 
     /** Whether max_in_flight has passed since this send began. Kept only where an operator acts. */
     boolean outOfFlight;
-    /** Whether a look-up began after that. */
+    /** Whether a lookup began after that. */
     boolean lookedUpSince;
 
     CallOutcome result = CallOutcome.NONE;
-    /** Begin-call refused for a reason that only a look-up or the evidence can settle. */
-    boolean needsLookUp;
+    /** Begin-call rejected for a reason that only a lookup or the evidence can settle. */
+    boolean needsLookup;
     /** Whether a write ended the claim. Stays false after a takeover. */
     boolean ended;
     /** Used by scripts only, so it is not part of the packed state. */
@@ -29,7 +29,7 @@ final class AttemptRow {
         outOfFlight = codec.flag(outOfFlight);
         lookedUpSince = codec.flag(lookedUpSince);
         result = codec.constant(result, CallOutcome.ALL);
-        needsLookUp = codec.flag(needsLookUp);
+        needsLookup = codec.flag(needsLookup);
         ended = codec.flag(ended);
     }
 
@@ -41,7 +41,7 @@ final class AttemptRow {
         outOfFlight = false;
         lookedUpSince = false;
         result = CallOutcome.NONE;
-        needsLookUp = false;
+        needsLookup = false;
         ended = false;
     }
 
@@ -50,7 +50,7 @@ final class AttemptRow {
         return kind == ClaimKind.SEND && called && !result.isUnsent();
     }
 
-    /** Whether this send may have reached the provider and has no reply. */
+    /** Whether this send may have reached the provider and has no response. */
     boolean isUnanswered() {
         return isOpenSend() && result == CallOutcome.NONE;
     }
@@ -58,7 +58,7 @@ final class AttemptRow {
     /** The call's outcome, as {@code RefundHistory.outcomeOfNewestClaim} reads it. */
     CallOutcome outcome() {
         if (!called) {
-            return needsLookUp ? CallOutcome.UNKNOWN : CallOutcome.NOT_SENT;
+            return needsLookup ? CallOutcome.UNKNOWN : CallOutcome.NOT_SENT;
         }
         if (result.isUnsent()) {
             return CallOutcome.NOT_SENT;

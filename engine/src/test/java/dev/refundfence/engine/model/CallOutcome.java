@@ -21,7 +21,7 @@ public enum CallOutcome {
 
     static final CallOutcome[] ALL = values();
 
-    /** Whether this is a reply about the refund, which is stored as an observation. */
+    /** Whether this is a response about the refund, which is stored as an observation. */
     public boolean isEvidence() {
         return compareTo(UNKNOWN) > 0;
     }

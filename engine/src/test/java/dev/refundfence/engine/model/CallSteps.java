@@ -21,9 +21,9 @@ final class CallSteps {
     }
 
     private void offerBeginCall(World world, int i, Choices<World> choices) {
-        String refusal = refusal(world, world.workers[i]);
-        choices.step(() -> choices.name(i) + " runs begin-call: " + refusal, next -> begin(next, i));
-        if (refusal.equals("begun")) {
+        String rejection = rejection(world, world.workers[i]);
+        choices.step(() -> choices.name(i) + " runs begin-call: " + rejection, next -> begin(next, i));
+        if (rejection.equals("begun")) {
             choices.fault(
                     Fault.LOST_COMMIT,
                     () -> choices.name(i) + " commits begin-call, gets no acknowledgement, and makes no call",
@@ -34,13 +34,13 @@ final class CallSteps {
         }
     }
 
-    /** Why begin-call refuses, checked in the order of {@code SendRules}; "begun" if the call may begin. */
-    private String refusal(World world, Worker worker) {
+    /** Why begin-call rejects, checked in the order of {@code SendRules}; "begun" if the call may begin. */
+    private String rejection(World world, Worker worker) {
         if (setting.keeps(Guard.FENCE_IN_BEGIN_CALL) && !world.fenceHolds(setting, worker)) {
             return "superseded";
         }
         if (setting.keeps(Guard.BEGIN_ONCE) && world.rows[worker.attempt].called) {
-            return "already_begun";
+            return "already_sent";
         }
         boolean send = worker.kind == ClaimKind.SEND;
         if (send && setting.keeps(Guard.NO_SEND_OVER_UNREAD) && world.unread != 0) {
@@ -51,7 +51,7 @@ final class CallSteps {
         }
         // No send of ours explains it, so the next one waits until it is confirmed or refuted.
         if (send && !world.maySendHavePaid() && world.job.first == FirstOutflow.REPORTED) {
-            return StopReason.OTHER_MONEY_UNCONFIRMED.word();
+            return StopReason.EXTERNAL_MONEY_UNCONFIRMED.word();
         }
         if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {
             return StopReason.LOOK_UP_FIRST.word();
@@ -66,24 +66,24 @@ final class CallSteps {
     void begin(World world, int i) {
         Worker worker = world.workers[i];
         AttemptRow row = world.rows[worker.attempt];
-        String refusal = refusal(world, worker);
-        world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> refusal);
-        if (refusal.equals("begun")) {
+        String rejection = rejection(world, worker);
+        world.trace.add(i, () -> new Operation.Begin(worker.holder()), () -> rejection);
+        if (rejection.equals("begun")) {
             startCall(world, worker, row);
-        } else if (refusal.equals("superseded")) {
+        } else if (rejection.equals("superseded")) {
             worker.forget();
         } else {
-            row.needsLookUp = refusal.equals(StopReason.LOOK_UP_FIRST.word());
+            row.needsLookup = rejection.equals(StopReason.LOOK_UP_FIRST.word());
             worker.goesToWrite();
         }
     }
 
     /** Checked at the call, because any amount of time may have passed since the decision to send. */
     private boolean mayResend(World world) {
-        return (setting.contract().mayResend && world.job.keyAge == 0) || world.isRefusedForNow(setting);
+        return (setting.contract().mayResend && world.job.keyAge == 0) || world.isRejectedForNow(setting);
     }
 
-    /** Finds violations from the state alone, independently of the guards in {@link #refusal}. */
+    /** Finds violations from the state alone, independently of the guards in {@link #rejection}. */
     private void startCall(World world, Worker worker, AttemptRow row) {
         boolean send = worker.kind == ClaimKind.SEND;
         if (row.called) {
@@ -129,9 +129,9 @@ final class CallSteps {
     /** Makes at most one exchange. The lease may have ended meanwhile, which does not stop the request. */
     private void call(World world, int i, Choices<World> choices) {
         Worker worker = world.workers[i];
-        if (worker.kind != ClaimKind.SEND && !setting.contract().hasLookUp()) {
+        if (worker.kind != ClaimKind.SEND && !setting.contract().hasLookup()) {
             choices.step(
-                    () -> choices.name(i) + " cannot look the refund up: the provider has no look-up",
+                    () -> choices.name(i) + " cannot look the refund up: the provider has no lookup",
                     next -> next.workers[i].receives(CallOutcome.UNKNOWN));
             return;
         }
@@ -162,8 +162,8 @@ final class CallSteps {
                 () -> choices.name(i) + " looks the refund up: " + outcome.word(),
                 next -> next.workers[i].receives(outcome));
         choices.fault(
-                Fault.LOST_REPLY,
-                () -> choices.name(i) + " looks the refund up and gets no reply",
+                Fault.LOST_RESPONSE,
+                () -> choices.name(i) + " looks the refund up and gets no response",
                 next -> next.workers[i].receives(CallOutcome.UNKNOWN));
     }
 
@@ -173,8 +173,8 @@ final class CallSteps {
         if (evaluated && setting.has(Fault.PENDING) && world.provider.refund == Refund.NONE) {
             arrives(world, i, Verdict.ACCEPT, choices);
         }
-        if (evaluated && setting.has(Fault.REFUSE)) {
-            arrives(world, i, Verdict.REFUSE, choices);
+        if (evaluated && setting.has(Fault.REJECT)) {
+            arrives(world, i, Verdict.REJECT, choices);
         }
         choices.fault(
                 Fault.LOST_REQUEST,
@@ -183,7 +183,7 @@ final class CallSteps {
         if (!world.provider.wireIsFull()) {
             choices.fault(
                     Fault.DELAY,
-                    () -> choices.name(i) + " sends the refund; the request is delayed, and no reply comes",
+                    () -> choices.name(i) + " sends the refund; the request is delayed, and no response comes",
                     next -> {
                         next.provider.delay(setting.keyOf(next.workers[i]));
                         next.workers[i].receives(CallOutcome.UNKNOWN);
@@ -197,9 +197,9 @@ final class CallSteps {
                 () -> choices.name(i) + " sends the refund and receives: " + preview(world, i, verdict),
                 next -> next.workers[i].receives(receive(next, i, verdict)));
         choices.fault(
-                Fault.LOST_REPLY,
+                Fault.LOST_RESPONSE,
                 () -> choices.name(i) + " sends the refund; the provider decides (" + preview(world, i, verdict)
-                        + ") and its reply is lost",
+                        + ") and its response is lost",
                 next -> {
                     receive(next, i, verdict);
                     next.workers[i].receives(CallOutcome.UNKNOWN);

@@ -120,7 +120,7 @@ final class ClaimSteps {
         Job job = world.job;
         if (job.claimId != 0) {
             world.rows[job.attempt].endedAs = TransitionCause.TAKEN_OVER.word();
-            world.rows[job.attempt].needsLookUp = false;
+            world.rows[job.attempt].needsLookup = false;
         }
         job.attempt++;
         job.claimId = id;

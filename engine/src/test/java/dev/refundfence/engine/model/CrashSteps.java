@@ -49,7 +49,7 @@ final class CrashSteps {
         }
     }
 
-    /** A time-out does not stop the first execution, so both continue under one claim id. */
+    /** A timeout does not stop the first execution, so both continue under one claim id. */
     private void copy(Worker worker, int i, Choices<World> choices) {
         choices.fault(
                 Fault.COPY,

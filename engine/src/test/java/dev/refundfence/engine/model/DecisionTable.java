@@ -43,12 +43,12 @@ final class DecisionTable {
         return possible;
     }
 
-    /** Another look-up, or review if the time limit has passed. */
+    /** Another lookup, or review if the time limit has passed. */
     private static Set<WriteDecision> lookUpOrReview() {
         return EnumSet.of(WriteDecision.LOOK_UP_NEXT, WriteDecision.REVIEW);
     }
 
-    /** False in the full protocol, where a hint only triggers a look-up. */
+    /** False in the full protocol, where a hint only triggers a lookup. */
     private boolean trustsHint(Evidence all) {
         return !setting.keeps(Guard.HINT_IS_LOOKED_UP) && all.has(Event.SUCCESS_HINT);
     }
@@ -62,13 +62,13 @@ final class DecisionTable {
         return mayComeAgain ? lookUpOrReview() : EnumSet.of(WriteDecision.FAIL);
     }
 
-    /** Whether a look-up that began after max_in_flight had passed still reported the failure. */
+    /** Whether a lookup that began after max_in_flight had passed still reported the failure. */
     private boolean isFailureConfirmed(World world) {
         if (!setting.keeps(Guard.FAILED_LOOKS_AGAIN)) {
             return world.job.maxInFlightOver;
         }
         boolean afterMaxInFlight = false;
-        // A send that began after such a look-up invalidates it.
+        // A send that began after such a lookup invalidates it.
         for (AttemptRow row : world.rows) {
             afterMaxInFlight = !row.isOpenSend()
                     && (afterMaxInFlight || (row.afterMaxInFlight && row.result == CallOutcome.FAILED));
@@ -76,23 +76,23 @@ final class DecisionTable {
         return afterMaxInFlight;
     }
 
-    /** A refusal applies only to its own request, unless the provider stores refusals. */
+    /** A rejection applies only to its own request, unless the provider stores rejections. */
     private Set<WriteDecision> declined(World world, CallOutcome outcome) {
         boolean othersOpen = false;
         for (AttemptRow row : world.rows) {
             othersOpen |= row.isOpenSend() && row.result != CallOutcome.DECLINED;
         }
         boolean isFinal =
-                !othersOpen || setting.contract().storesRefusals || !setting.keeps(Guard.DECLINED_LOOKS_FOR_OTHERS);
+                !othersOpen || setting.contract().storesRejections || !setting.keeps(Guard.DECLINED_LOOKS_FOR_OTHERS);
         Set<WriteDecision> possible = isFinal ? EnumSet.of(WriteDecision.FAIL) : lookUpOrReview();
-        // Any refusal may be temporary: go to review, or repeat the send that an operator asked for.
-        if (world.isRefusedForNow(setting)) {
+        // Any rejection may be temporary: go to review, or repeat the send that an operator asked for.
+        if (world.isRejectedForNow(setting)) {
             possible.add(WriteDecision.REVIEW);
             if (world.job.next == ClaimKind.SEND) {
                 possible.add(WriteDecision.SEND_NEXT);
             }
         }
-        // After a temporary refusal, a not-found may lead to a resend that settles the other send.
+        // After a temporary rejection, a not-found may lead to a resend that settles the other send.
         if (outcome == CallOutcome.NOT_SENT || (outcome == CallOutcome.NOT_FOUND && !isFinal)) {
             possible.addAll(undecided(world, outcome));
         }
@@ -111,14 +111,14 @@ final class DecisionTable {
         if (send) {
             return EnumSet.of(WriteDecision.LOOK_UP_NEXT);
         }
-        boolean maySendWithoutLookUp = !setting.contract().hasLookUp()
+        boolean maySendWithoutLookup = !setting.contract().hasLookup()
                 && (world.openSends() == 0 || !setting.keeps(Guard.SILENCE_IS_NO_ANSWER));
-        if (maySendWithoutLookUp) {
+        if (maySendWithoutLookup) {
             return EnumSet.of(WriteDecision.SEND_NEXT, WriteDecision.REVIEW);
         }
         Set<WriteDecision> possible = lookUpOrReview();
         // The resend is the only question that such a provider answers.
-        if (!setting.contract().hasLookUp() && setting.contract().mayResend && world.job.keyAge == 0) {
+        if (!setting.contract().hasLookup() && setting.contract().mayResend && world.job.keyAge == 0) {
             possible.add(WriteDecision.SEND_NEXT);
         }
         return possible;

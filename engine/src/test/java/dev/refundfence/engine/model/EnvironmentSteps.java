@@ -98,16 +98,17 @@ final class EnvironmentSteps {
         }
     }
 
-    /** A delayed request arrives once or is lost. No worker waits for its reply. */
+    /** A delayed request arrives once or is lost. No worker waits for its response. */
     private void delayedRequests(World world, Choices<World> choices) {
         if (world.provider.wireIsEmpty()) {
             return;
         }
         choices.step(
-                () -> "a delayed request arrives; no worker receives the reply", next -> arrive(next, Verdict.EXECUTE));
+                () -> "a delayed request arrives; no worker receives the response",
+                next -> arrive(next, Verdict.EXECUTE));
         choices.step(() -> "a delayed request is lost", next -> next.provider.arrival());
         choices.fault(
-                Fault.REFUSE, () -> "a delayed request arrives and is refused", next -> arrive(next, Verdict.REFUSE));
+                Fault.REJECT, () -> "a delayed request arrives and is rejected", next -> arrive(next, Verdict.REJECT));
     }
 
     private void arrive(World world, Verdict verdict) {
@@ -135,11 +136,11 @@ final class EnvironmentSteps {
         if (world.provider.refund != Refund.NONE && !world.provider.hidden) {
             choices.fault(
                     Fault.HIDE,
-                    () -> "look-ups do not show the refund for a while",
+                    () -> "lookups do not show the refund for a while",
                     next -> next.provider.hidden = true);
         }
         if (world.provider.hidden) {
-            choices.step(() -> "look-ups show the refund from now on", next -> next.provider.hidden = false);
+            choices.step(() -> "lookups show the refund from now on", next -> next.provider.hidden = false);
         }
     }
 

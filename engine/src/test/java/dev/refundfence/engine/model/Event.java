@@ -16,13 +16,13 @@ public enum Event {
         this.description = description;
     }
 
-    /** Its bit in a set of evidence. The lower bits are the replies, one per attempt. */
+    /** Its bit in a set of evidence. The lower bits are the responses, one per attempt. */
     public int bit() {
         return 1 << (World.ATTEMPTS + index);
     }
 
-    /** The bit of an attempt's reply in a set of evidence. */
-    public static int bitOfReply(int attempt) {
+    /** The bit of an attempt's response in a set of evidence. */
+    public static int bitOfResponse(int attempt) {
         return Evidence.bit(attempt);
     }
 }

@@ -39,16 +39,16 @@ final class Evidence {
     }
 
     boolean says(CallOutcome outcome) {
-        return (set & replies(world, outcome)) != 0;
+        return (set & responses(world, outcome)) != 0;
     }
 
-    /** The bits of all replies with this outcome. */
-    static int replies(World world, CallOutcome outcome) {
-        int replies = 0;
+    /** The bits of all responses with this outcome. */
+    static int responses(World world, CallOutcome outcome) {
+        int responses = 0;
         for (int attempt = 1; attempt <= world.job.attempt; attempt++) {
-            replies |= world.rows[attempt].result == outcome ? bit(attempt) : 0;
+            responses |= world.rows[attempt].result == outcome ? bit(attempt) : 0;
         }
-        return replies;
+        return responses;
     }
 
     boolean succeeded() {
@@ -78,6 +78,6 @@ final class Evidence {
     }
 
     boolean saysOnly(CallOutcome outcome) {
-        return set == replies(world, outcome);
+        return set == responses(world, outcome);
     }
 }

@@ -8,7 +8,7 @@ record EvidenceRule(Setting setting) {
     /** Makes an open refund due. A closed one has no unread evidence. */
     void arrived(World world, int bit) {
         Job job = world.job;
-        if (job.state.isClosed() || (bit & Evidence.replies(world, CallOutcome.NOT_FOUND)) != 0) {
+        if (job.state.isClosed() || (bit & Evidence.responses(world, CallOutcome.NOT_FOUND)) != 0) {
             return;
         }
         world.unread |= bit;

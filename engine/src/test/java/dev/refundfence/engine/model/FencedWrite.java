@@ -108,7 +108,7 @@ final class FencedWrite {
         }
     }
 
-    /** Counts the replies that were left to this write, and the outcome that it closes the refund with. */
+    /** Counts the responses that were left to this write, and the outcome that it closes the refund with. */
     private void countOutflows(World world, WriteDecision decision) {
         Evidence all = Evidence.stored(world);
         // An earlier claim's success has had its turn to contradict a failure.

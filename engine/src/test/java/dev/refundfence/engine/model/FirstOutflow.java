@@ -2,7 +2,7 @@ package dev.refundfence.engine.model;
 
 import dev.refundfence.engine.types.OutflowState;
 
-/** The outflow of the provider's first refund. Mirrors {@code OutflowStatus}, without doubts and look-ups. */
+/** The outflow of the provider's first refund. Mirrors {@code OutflowStatus}, without doubts and lookups. */
 enum FirstOutflow {
     NONE(OutflowState.REVERSED),
     REPORTED(OutflowState.REPORTED),

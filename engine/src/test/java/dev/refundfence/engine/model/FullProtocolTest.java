@@ -34,13 +34,13 @@ class FullProtocolTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void nothing_forbidden_happens_when_a_refused_refund_is_sent_again_after_its_key_is_forgotten() throws Exception {
+    void nothing_forbidden_happens_when_a_rejected_refund_is_sent_again_after_its_key_is_forgotten() throws Exception {
         search(Stream.of(Contract.values())
                 .map(contract -> new Configurations.Group(
                         contract + " sent again with",
-                        Stream.of(Fault.LOST_REPLY, Fault.DELAY, Fault.COPY, Fault.CRASH, Fault.UNREACHABLE)
+                        Stream.of(Fault.LOST_RESPONSE, Fault.DELAY, Fault.COPY, Fault.CRASH, Fault.UNREACHABLE)
                                 .map(fault ->
-                                        Setting.of(contract, Set.of(Fault.REFUSE, Fault.FORGET, Fault.OPERATOR, fault)))
+                                        Setting.of(contract, Set.of(Fault.REJECT, Fault.FORGET, Fault.OPERATOR, fault)))
                                 .toList()))
                 .toList());
     }
@@ -87,7 +87,7 @@ class FullProtocolTest {
     @Test
     void two_refunds_of_one_payment_leave_each_other_alone() {
         for (int captured = 1; captured <= 2; captured++) {
-            Setting setting = Scenario.two(captured, Fault.LOST_REPLY, Fault.LOST_REQUEST, Fault.WEBHOOK)
+            Setting setting = Scenario.two(captured, Fault.LOST_RESPONSE, Fault.LOST_REQUEST, Fault.WEBHOOK)
                     .setting();
             PairModel model = new PairModel(setting, captured);
             Search<PairModel.Pair> search = new Search<>(model, setting.faults(), Violation.SAFETY, 100_000);

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.model;
 
 import static dev.refundfence.engine.model.Contract.EXECUTES_FAILED_AGAIN;
-import static dev.refundfence.engine.model.Contract.NO_LOOK_UP;
+import static dev.refundfence.engine.model.Contract.NO_LOOKUP;
 import static dev.refundfence.engine.model.Contract.NO_PROMISE;
 import static dev.refundfence.engine.model.Contract.REPLAYS;
 import static dev.refundfence.engine.model.Scenario.one;
@@ -37,12 +37,12 @@ enum Guard {
     BEGIN_ONCE(
             Violation.CALLED_TWICE,
             one(REPLAYS, Fault.CRASH),
-            "Begin-call refuses when this attempt's `called_at` is set.",
+            "Begin-call rejects when this attempt's `called_at` is set.",
             "A workflow task that runs again calls twice under one claim."),
     NO_SEND_OVER_UNREAD(
             Violation.SENT_OVER_PROOF,
             one(REPLAYS),
-            "Begin-call checks for unread evidence under its lock and refuses a send if there is any.",
+            "Begin-call checks for unread evidence under its lock and rejects a send if there is any.",
             "A planned resend goes out although the previous holder has stored a success."),
     FENCE_IN_BEGIN_CALL(
             Violation.CLOSED_WRONG,
@@ -82,12 +82,12 @@ enum Guard {
     OBSERVED_BEFORE_DECIDED(
             Violation.EVIDENCE_LOST,
             one(REPLAYS),
-            "A provider's reply is stored before anything acts on it.",
-            "A refund is closed on a reply that is not recorded."),
+            "A provider's response is stored before anything acts on it.",
+            "A refund is closed on a response that is not recorded."),
     EVIDENCE_UNFENCED(
             Violation.EVIDENCE_LOST,
             one(REPLAYS),
-            "A superseded holder still stores the reply that it received.",
+            "A superseded holder still stores the response that it received.",
             "The only evidence of a refund is discarded because its worker was late."),
     RECEIPT_COMMITTED_FIRST(
             Violation.EVIDENCE_LOST,
@@ -107,7 +107,7 @@ enum Guard {
     HINT_IS_LOOKED_UP(
             Violation.BOOKED_WRONG,
             one(REPLAYS, Fault.HINT),
-            "No refund is closed on a hint until a look-up confirms it, or two operators do with `confirm_outflow`.",
+            "No refund is closed on a hint until a lookup confirms it, or two operators do with `confirm_outflow`.",
             "A false hint closes a refund that was never sent."),
     NO_CANCEL_OVER_UNREAD(
             Violation.STUCK,
@@ -136,19 +136,19 @@ enum Guard {
             "A refund goes to review although the proof of its success has just arrived."),
     DECLINED_LOOKS_FOR_OTHERS(
             Violation.CLOSED_WRONG,
-            one(EXECUTES_FAILED_AGAIN, Fault.REFUSE),
-            "A refusal closes the refund only if no other send can have been executed. A replayed refusal also answers the earlier sends under its key; the model leaves that to `TopUpTest`.",
-            "One send is refused, another is executed, and our records say failed."),
-    EVERY_SEND_WAS_REFUSED(
+            one(EXECUTES_FAILED_AGAIN, Fault.REJECT),
+            "A rejection closes the refund only if no other send can have been executed. A replayed rejection also answers the earlier sends under its key; the model leaves that to `TopUpTest`.",
+            "One send is rejected, another is executed, and our records say failed."),
+    EVERY_SEND_WAS_REJECTED(
             Violation.MONEY_TWICE,
-            one(EXECUTES_FAILED_AGAIN, Fault.LOST_REPLY, Fault.REFUSE, Fault.FORGET),
-            "After a temporary refusal, the key's age is ignored only if every send that may have arrived was refused.",
-            "One send is refused, the second is executed but its reply is lost, and a third goes out after the key is forgotten."),
-    STORED_REFUSAL_IS_FINAL(
+            one(EXECUTES_FAILED_AGAIN, Fault.LOST_RESPONSE, Fault.REJECT, Fault.FORGET),
+            "After a temporary rejection, the key's age is ignored only if every send that may have arrived was rejected.",
+            "One send is rejected, the second is executed but its response is lost, and a third goes out after the key is forgotten."),
+    STORED_REJECTION_IS_FINAL(
             Violation.CLOSED_WRONG,
-            one(REPLAYS, Fault.LOST_REPLY, Fault.REFUSE, Fault.FORGET),
-            "If the provider stores refusals under the key, no refusal counts as temporary.",
-            "A send after the key has expired is executed but its reply is lost, and the old refusal fails the refund."),
+            one(REPLAYS, Fault.LOST_RESPONSE, Fault.REJECT, Fault.FORGET),
+            "If the provider stores rejections under the key, no rejection counts as temporary.",
+            "A send after the key has expired is executed but its response is lost, and the old rejection fails the refund."),
     FAILED_WAITS(
             Violation.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.PENDING, Fault.WEBHOOK),
@@ -157,8 +157,8 @@ enum Guard {
     FAILED_LOOKS_AGAIN(
             Violation.CLOSED_WRONG,
             one(EXECUTES_FAILED_AGAIN, Fault.PENDING, Fault.WEBHOOK),
-            "The refund closes only if a look-up that began after that wait still says `Failed`.",
-            "After the wait, the refund is closed on a stale reply."),
+            "The refund closes only if a lookup that began after that wait still says `Failed`.",
+            "After the wait, the refund is closed on a stale response."),
     LATE_EVIDENCE_COUNTS(
             Violation.CONTRADICTED,
             one(REPLAYS, Fault.RETURN, Fault.WEBHOOK),
@@ -177,7 +177,7 @@ enum Guard {
     OPERATOR_WAITS(
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.OPERATOR),
-            "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that. A closed refund whose sends were all answered need not wait.",
+            "An operator's release, and its proposal, are rejected until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that. A closed refund whose sends were all answered need not wait.",
             "An operator finds nothing at the provider, the request then arrives, and our records say failed."),
     CANCEL_LOOKS_FOR_SENDS(
             Violation.CLOSED_WRONG,
@@ -191,14 +191,14 @@ enum Guard {
             "Two refunds read the same remaining balance and both reserve it."),
     EQUAL_AMOUNTS_ARE_AMBIGUOUS(
             Violation.BOOKED_WRONG,
-            two(2, Fault.LOST_REPLY, Fault.LOST_REQUEST),
-            "A look-up by payment is ambiguous if its match could belong to another refund.",
+            two(2, Fault.LOST_RESPONSE, Fault.LOST_REQUEST),
+            "A lookup by payment is ambiguous if its match could belong to another refund.",
             "A refund is booked with another refund's provider id."),
     REVIEW_COUNTS_AS_OPEN(
             Violation.BOOKED_WRONG,
-            two(2, Fault.LOST_REPLY, Fault.LOST_REQUEST),
+            two(2, Fault.LOST_RESPONSE, Fault.LOST_REQUEST),
             "For that check, a refund in review counts as open.",
-            "The first of two look-ups ends in review, and the second books the first refund's provider id."),
+            "The first of two lookups ends in review, and the second books the first refund's provider id."),
     REFUND_ID_IS_UNIQUE(
             Violation.BOOKED_WRONG,
             two(2, Fault.LOST_REQUEST),
@@ -223,17 +223,17 @@ enum Guard {
     NO_UNREAD_UNDER_RELEASE(
             Violation.NONE,
             one(REPLAYS, Fault.HIDE, Fault.OPERATOR),
-            "An operator's `confirm_nothing_moved` and `send_again` are refused while evidence is unread.",
+            "An operator's `confirm_nothing_moved` and `send_again` are rejected while evidence is unread.",
             "It backs up evidence-reopens-review, which already keeps unread evidence out of reviews."),
     NOT_BEFORE(
             Violation.CALL_TOO_EARLY,
             one(REPLAYS, Fault.THROTTLE, Fault.HINT),
-            "Evidence that needs a look-up makes a refund due no earlier than `not_before`.",
+            "Evidence that needs a lookup makes a refund due no earlier than `not_before`.",
             "Hints cause no call while a provider's Retry-After is running."),
     NO_CALL_OVER_PROOF(
             Violation.CALL_TOO_EARLY,
             one(REPLAYS, Fault.THROTTLE, Fault.WEBHOOK),
-            "Begin-call refuses any call for an open refund that has an unread proof.",
+            "Begin-call rejects any call for an open refund that has an unread proof.",
             "A proof is evaluated at once, without a call."),
     RETRY_AFTER_IS_KEPT(
             Violation.RETRY_AFTER_FORGOTTEN,
@@ -243,18 +243,18 @@ enum Guard {
     CALL_SOON_AFTER_CLAIM(
             Violation.CALL_TOO_LATE,
             one(REPLAYS, Fault.OLD_CLAIM),
-            "Begin-call refuses when the claim is more than a few seconds old.",
+            "Begin-call rejects when the claim is more than a few seconds old.",
             "Calls that the rate limit counted long ago do not go out in one burst."),
     SILENCE_IS_NO_ANSWER(
             Violation.FUTILE_SEND,
-            one(NO_LOOK_UP),
-            "If the provider has no look-up, a send follows the reconcile step only if no send is open.",
+            one(NO_LOOKUP),
+            "If the provider has no lookup, a send follows the reconcile step only if no send is open.",
             "The refund waits for a webhook, then goes to review."),
     CALL_ONLY_WHEN_PROVEN(
             Violation.UNPROVEN_CLAIM,
             one(REPLAYS, Fault.LOST_COMMIT),
             "After an unacknowledged claim, no call begins until the claim id has been read from the row.",
-            "No worker acts on an unconfirmed claim. Begin-call would refuse it as well."),
+            "No worker acts on an unconfirmed claim. Begin-call would reject it as well."),
     VISIBILITY_WINDOW(
             Violation.ABSENT_TOO_EARLY,
             one(NO_PROMISE, Fault.HIDE),
@@ -268,13 +268,13 @@ enum Guard {
     LEASE_COVERS_CALL(
             Violation.CALL_OVERTAKEN,
             one(REPLAYS),
-            "Begin-call refuses if the remaining lease is too short for the call.",
+            "Begin-call rejects if the remaining lease is too short for the call.",
             "No holder can be taken over in the middle of its call."),
     RESEND_BY_CONTRACT(
             Violation.FUTILE_SEND,
             one(NO_PROMISE),
             "A confirmed not-found is followed by a send only if the contract allows a resend.",
-            "The refund goes to review at once, instead of planning a send that begin-call would refuse.");
+            "The refund goes to review at once, instead of planning a send that begin-call would reject.");
 
     final Violation violation;
     // Its set of faults is an unmodifiable copy.

@@ -50,10 +50,10 @@ final class GuardsPage {
                 - The database keeps what it commits. [Recovery mode](../how-to/restore.md) handles a restore, and `FenceStatementsTest` checks that the
                   claim id rejects a fence whose attempt number was issued twice.
                 - Not modelled: a wrong account, pauses, [batches](../explanation/batches.md), disputes, acceptance, forged messages,
-                  held refunds, cancels after a refusal, unapproved bank transfers,
+                  held refunds, cancels after a rejection, unapproved bank transfers,
                   an amount that differs from the refund request, and a listing that never ends.
-                - The look-ups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](../explanation/outflows.md)).
-                - A look-up finds a refund by its key, except in the model of two refunds of one payment.
+                - The lookups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](../explanation/outflows.md)).
+                - A lookup finds a refund by its key, except in the model of two refunds of one payment.
                 - Durations are not counted. A lease, a Retry-After and the time in which a claim may begin its call are either running or over.
                   A backoff or a polling interval may end at any time.
                 - A Retry-After runs from the write that reads it, at most until the refund closes or an operator asks for a call.

@@ -67,7 +67,7 @@ final class ManualSteps {
         world.trace.add(World.OUTSIDE, () -> new Operation.Look(world.version()), () -> "seen");
         operator.afterMaxInFlight = world.job.maxInFlightOver
                 || !world.everSent()
-                || world.isRefusedForNow(setting)
+                || world.isRejectedForNow(setting)
                 || !setting.keeps(Guard.OPERATOR_WAITS);
         Refund shown = shown(world);
         operator.sawMoney = shown == Refund.DONE;
@@ -76,7 +76,7 @@ final class ManualSteps {
         operator.sawAnew = world.provider.anew;
     }
 
-    /** Resolutions that the database would refuse change nothing, so they are not offered. */
+    /** Resolutions that the database would reject change nothing, so they are not offered. */
     private void act(World world, Choices<World> choices) {
         choices.fault(Fault.OPERATOR, () -> "the operator leaves without acting", next -> next.operator.reset());
         Operator operator = world.operator;
@@ -94,7 +94,7 @@ final class ManualSteps {
         Operator operator = world.operator;
         var seen = new Operation.Version(operator.seen, operator.attempt, operator.observations, false);
         var resolving = new Operation.Resolve(seen, resolution, operator.sawAnew);
-        if (new ResolutionRules(setting, world).refusal(resolving) == null) {
+        if (new ResolutionRules(setting, world).rejection(resolving) == null) {
             choices.fault(Fault.OPERATOR, () -> "the operator " + description, next -> submit(next, resolving));
         }
     }

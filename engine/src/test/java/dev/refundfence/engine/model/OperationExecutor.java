@@ -1,6 +1,6 @@
 package dev.refundfence.engine.model;
 
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 
 /**
  * Applies an operation to the model in any state, as the database may receive it: repeated, late, concurrent, or with a fence that was
@@ -69,7 +69,7 @@ final class OperationExecutor {
     }
 
     private void resolve(World world, Operation.Resolve resolving) {
-        Obstacle obstacle = new ResolutionRules(setting, world).refusal(resolving);
+        Obstacle obstacle = new ResolutionRules(setting, world).rejection(resolving);
         world.trace.add(0, () -> resolving, () -> obstacle == null ? "applied" : obstacle.name());
         if (obstacle == null) {
             ManualSteps.apply(world, resolving);
@@ -90,7 +90,7 @@ final class OperationExecutor {
         return switch (world.job.state) {
             case CANCELLED -> "Cancelled";
             case SUCCEEDED, FAILED, RETURNED, PAID_ANOTHER_WAY -> "Closed";
-            case READY, RUNNING, MANUAL_REVIEW -> sent ? "AlreadyBegun" : idle ? "Cancelled" : "InProgress";
+            case READY, RUNNING, MANUAL_REVIEW -> sent ? "AlreadySent" : idle ? "Cancelled" : "InProgress";
         };
     }
 }

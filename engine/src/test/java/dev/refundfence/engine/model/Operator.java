@@ -8,7 +8,7 @@ final class Operator {
     RefundState seen = RefundState.READY;
     int attempt;
     int observations;
-    /** Whether no request could still be in flight at the inspection. Otherwise a release is refused as too early. */
+    /** Whether no request could still be in flight at the inspection. Otherwise a release is rejected as too early. */
     boolean afterMaxInFlight;
     /** The provider showed the refund as done. */
     boolean sawMoney;

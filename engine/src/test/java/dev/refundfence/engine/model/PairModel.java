@@ -39,7 +39,7 @@ final class PairModel implements Model<PairModel.Pair> {
                 case SAW_ROOM -> reserve(j, choices);
                 case READY -> send(pair, j, choices);
                 case OPEN -> lookUp(pair, j, choices);
-                case SUCCEEDED, REFUSED, REVIEW -> {}
+                case SUCCEEDED, REJECTED, REVIEW -> {}
             }
             event(pair, j, choices);
         }
@@ -48,7 +48,8 @@ final class PairModel implements Model<PairModel.Pair> {
     private void accept(Pair pair, int j, Choices<Pair> choices) {
         if (pair.taken >= captured) {
             choices.step(
-                    () -> refund(j) + " is refused: nothing is left to refund", next -> next.stage[j] = Stage.REFUSED);
+                    () -> refund(j) + " is rejected: nothing is left to refund",
+                    next -> next.stage[j] = Stage.REJECTED);
         } else if (setting.keeps(Guard.RESERVED_IN_ONE_STATEMENT)) {
             choices.step(() -> refund(j) + " is accepted and reserves its amount", next -> {
                 next.stage[j] = Stage.READY;
@@ -76,8 +77,8 @@ final class PairModel implements Model<PairModel.Pair> {
             next.stage[j] = Stage.SUCCEEDED;
         });
         choices.fault(
-                Fault.LOST_REPLY,
-                () -> refund(j) + " is sent and succeeds as provider refund " + id + "; the reply is lost",
+                Fault.LOST_RESPONSE,
+                () -> refund(j) + " is sent and succeeds as provider refund " + id + "; the response is lost",
                 next -> {
                     next.made[j] = id;
                     next.stage[j] = Stage.OPEN;
@@ -163,7 +164,7 @@ final class PairModel implements Model<PairModel.Pair> {
     @Override
     public boolean isAtRest(Pair pair) {
         for (Stage stage : pair.stage) {
-            if (stage != Stage.SUCCEEDED && stage != Stage.REFUSED && stage != Stage.REVIEW) {
+            if (stage != Stage.SUCCEEDED && stage != Stage.REJECTED && stage != Stage.REVIEW) {
                 return false;
             }
         }
@@ -183,10 +184,10 @@ final class PairModel implements Model<PairModel.Pair> {
             /** Has read the balance but not yet reserved. Occurs only without {@link Guard#RESERVED_IN_ONE_STATEMENT}. */
             SAW_ROOM,
             READY,
-            /** Its send has begun, and no reply came. */
+            /** Its send has begun, and no response came. */
             OPEN,
             SUCCEEDED,
-            REFUSED,
+            REJECTED,
             REVIEW
         }
 

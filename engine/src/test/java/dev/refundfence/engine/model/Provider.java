@@ -14,11 +14,11 @@ final class Provider {
         RETURNED
     }
 
-    /** What the provider does with a request for which it has no stored reply. */
+    /** What the provider does with a request for which it has no stored response. */
     enum Verdict {
         EXECUTE,
         ACCEPT,
-        REFUSE
+        REJECT
     }
 
     private static final Refund[] REFUNDS = Refund.values();
@@ -31,7 +31,7 @@ final class Provider {
     /** The key that it remembers; 0 means none. Always 1, unless keys change with the attempt. */
     int key;
 
-    boolean refused;
+    boolean rejected;
     boolean hidden;
     /** Keys of delayed requests; 0 means none. */
     int firstOnWire;
@@ -43,7 +43,7 @@ final class Provider {
         anew = codec.flag(anew);
         moved = codec.bits(moved, 2);
         key = codec.bits(key, 3);
-        refused = codec.flag(refused);
+        rejected = codec.flag(rejected);
         hidden = codec.flag(hidden);
         firstOnWire = codec.bits(firstOnWire, 3);
         secondOnWire = codec.bits(secondOnWire, 3);
@@ -55,7 +55,7 @@ final class Provider {
         copy.anew = anew;
         copy.moved = moved;
         copy.key = key;
-        copy.refused = refused;
+        copy.rejected = rejected;
         copy.hidden = hidden;
         copy.firstOnWire = firstOnWire;
         copy.secondOnWire = secondOnWire;
@@ -88,28 +88,28 @@ final class Provider {
         return arriving;
     }
 
-    /** Whether a request with this key is evaluated rather than given the stored reply. */
+    /** Whether a request with this key is evaluated rather than given the stored response. */
     boolean evaluates(int requestKey, Contract contract) {
         return key != requestKey || refundMayBeExecutedAgain(contract);
     }
 
     private boolean refundMayBeExecutedAgain(Contract contract) {
-        return contract.executesFailedAgain && refund == Refund.FAILED && !refused;
+        return contract.executesFailedAgain && refund == Refund.FAILED && !rejected;
     }
 
     CallOutcome receives(int requestKey, Contract contract, Verdict verdict) {
         if (!evaluates(requestKey, contract)) {
-            return refused ? CallOutcome.DECLINED : replayed();
+            return rejected ? CallOutcome.DECLINED : replayed();
         }
-        if (verdict == Verdict.REFUSE) {
-            if (contract.storesRefusals) {
+        if (verdict == Verdict.REJECT) {
+            if (contract.storesRejections) {
                 key = requestKey;
-                refused = true;
+                rejected = true;
             }
             return CallOutcome.DECLINED;
         }
         key = contract.mayResend ? requestKey : 0;
-        refused = false;
+        rejected = false;
         return execute(verdict);
     }
 
@@ -133,7 +133,7 @@ final class Provider {
         return refund == Refund.PENDING ? CallOutcome.PENDING : done();
     }
 
-    /** A replay gives the stored reply, even if the refund was returned since. */
+    /** A replay gives the stored response, even if the refund was returned since. */
     private CallOutcome replayed() {
         return switch (refund) {
             case PENDING -> CallOutcome.PENDING;
@@ -160,6 +160,6 @@ final class Provider {
 
     void forgetKey() {
         key = 0;
-        refused = false;
+        rejected = false;
     }
 }

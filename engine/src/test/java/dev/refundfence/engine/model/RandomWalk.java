@@ -209,9 +209,9 @@ final class RandomWalk {
             return true;
         }
         if (operation instanceof Operation.Resolve resolving) {
-            return new ResolutionRules(setting, world).refusal(resolving) == null;
+            return new ResolutionRules(setting, world).rejection(resolving) == null;
         }
-        // Even a refused begin-call is recorded on the attempt.
+        // Even a rejected begin-call is recorded on the attempt.
         if (operation instanceof Operation.Begin begin
                 && begin.holder().claim() == world.job.claimId
                 && begin.holder().attempt() == world.job.attempt) {

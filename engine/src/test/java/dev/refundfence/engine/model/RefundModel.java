@@ -93,7 +93,7 @@ final class RefundModel implements Model<World> {
         return world.openSends() > 0 && world.job.reserved == 0 ? Violation.UNRESERVED : Violation.NONE;
     }
 
-    /** Our records must agree with the provider. A failure that is not final waits for its outflow's look-up. */
+    /** Our records must agree with the provider. A failure that is not final waits for its outflow's lookup. */
     private Violation succeeded(World world) {
         Job job = world.job;
         boolean moved = world.provider.refund == Refund.DONE || world.provider.refund == Refund.RETURNED;

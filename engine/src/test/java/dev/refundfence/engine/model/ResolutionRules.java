@@ -1,6 +1,6 @@
 package dev.refundfence.engine.model;
 
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.RefundState;
 import java.util.Arrays;
@@ -19,24 +19,24 @@ record ResolutionRules(Setting setting, World world) {
 
     /** Null if the resolution is applied. */
     @Nullable
-    Obstacle refusal(Operation.Resolve resolving) {
+    Obstacle rejection(Operation.Resolve resolving) {
         Operation.Version seen = resolving.version();
         if (seen != null && !seen.equals(world.version()) && setting.keeps(Guard.FENCE_OF_THE_OPERATOR)) {
             return Obstacle.REVIEW_CHANGED;
         }
         return switch (resolving.resolution()) {
             case LOOK_UP_AGAIN -> isInReview() ? null : Obstacle.NOT_APPLICABLE;
-            case CONFIRM_SUCCEEDED -> refusalOfBooking(resolving.anew());
-            case SEND_AGAIN -> isInReview() ? refusalOfSend() : Obstacle.NOT_APPLICABLE;
-            case CONFIRM_NOTHING_MOVED -> isInReview() ? refusalOfRelease(true) : Obstacle.NOT_APPLICABLE;
-            case PAID_ANOTHER_WAY -> isOwed() ? refusalOfRelease(true) : Obstacle.NOT_APPLICABLE;
+            case CONFIRM_SUCCEEDED -> rejectionOfBooking(resolving.anew());
+            case SEND_AGAIN -> isInReview() ? rejectionOfSend() : Obstacle.NOT_APPLICABLE;
+            case CONFIRM_NOTHING_MOVED -> isInReview() ? rejectionOfRelease(true) : Obstacle.NOT_APPLICABLE;
+            case PAID_ANOTHER_WAY -> isOwed() ? rejectionOfRelease(true) : Obstacle.NOT_APPLICABLE;
             default ->
                 throw new IllegalArgumentException(
                         "the model has no " + resolving.resolution().word());
         };
     }
 
-    private @Nullable Obstacle refusalOfBooking(boolean anew) {
+    private @Nullable Obstacle rejectionOfBooking(boolean anew) {
         Job job = world.job;
         boolean counts = anew ? job.second : job.first.counts();
         boolean hasRow = counts || (!anew && Evidence.stored(world).has(Event.FAILURE_HINT));
@@ -48,18 +48,18 @@ record ResolutionRules(Setting setting, World world) {
         return counts || Arrays.stream(world.rows).noneMatch(AttemptRow::isUnanswered) ? null : sendsInDoubt(true);
     }
 
-    private @Nullable Obstacle refusalOfSend() {
+    private @Nullable Obstacle rejectionOfSend() {
         boolean safe = world.openSends() == 0
-                || world.isRefusedForNow(setting)
+                || world.isRejectedForNow(setting)
                 || (setting.contract().mayResend && world.job.keyAge == 0);
-        Obstacle obstacle = refusalOfRelease(false);
-        return obstacle == null && !safe ? Obstacle.KEY_TOO_OLD : obstacle;
+        Obstacle obstacle = rejectionOfRelease(false);
+        return obstacle == null && !safe ? Obstacle.PROVIDER_KEY_EXPIRED : obstacle;
     }
 
-    /** {@code ends}: whether the resolution ends the refund's look-ups. */
-    private @Nullable Obstacle refusalOfRelease(boolean ends) {
+    /** {@code ends}: whether the resolution ends the refund's lookups. */
+    private @Nullable Obstacle rejectionOfRelease(boolean ends) {
         if (world.job.hasCountingOutflow() && setting.keeps(Guard.NO_RELEASE_OVER_OUTFLOW)) {
-            return Obstacle.OUTFLOW_COUNTS;
+            return Obstacle.PAYOUT_RECORDED;
         }
         return world.unread != 0 && setting.keeps(Guard.NO_UNREAD_UNDER_RELEASE)
                 ? Obstacle.REVIEW_CHANGED
@@ -67,7 +67,7 @@ record ResolutionRules(Setting setting, World world) {
     }
 
     private @Nullable Obstacle sendsInDoubt(boolean ends) {
-        if (world.isRefusedForNow(setting) || !setting.keeps(Guard.OPERATOR_WAITS)) {
+        if (world.isRejectedForNow(setting) || !setting.keeps(Guard.OPERATOR_WAITS)) {
             return null;
         }
         if (ends && world.job.state.isClosed() && Arrays.stream(world.rows).noneMatch(AttemptRow::isUnanswered)) {
@@ -78,7 +78,7 @@ record ResolutionRules(Setting setting, World world) {
         }
         boolean unasked = ends
                 && isInReview()
-                && setting.contract().hasLookUp()
+                && setting.contract().hasLookup()
                 && Arrays.stream(world.rows).anyMatch(row -> row.isUnanswered() && !row.lookedUpSince);
         return unasked ? Obstacle.LOOK_UP_FIRST : null;
     }

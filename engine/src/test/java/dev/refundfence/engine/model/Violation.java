@@ -14,7 +14,7 @@ enum Violation {
     CONTRADICTED("I4", "a closed refund contradicts a stored proof, and no case is open"),
     REOPENED("I3", "a closed refund was opened again"),
     UNRESERVED("I1", "the reservation was released while the money may still move"),
-    EVIDENCE_LOST("I5", "a provider's reply or webhook was not stored, or was stored twice"),
+    EVIDENCE_LOST("I5", "a provider's response or webhook was not stored, or was stored twice"),
     TWO_HOLDERS("I2", "one attempt has two holders"),
     RESENT_WITHOUT_PROMISE(
             "I6", "a send began while another was open, although the contract or the key's age forbade it"),
@@ -30,7 +30,7 @@ enum Violation {
     HOLDER_REJECTED("property", "a holder could not book its success although no takeover had happened"),
     UNPROVEN_CLAIM("property", "a worker tried to call under a claim that it had not confirmed in the row"),
     ABSENT_TOO_EARLY("property", "a refund counted as absent although it was only not visible yet"),
-    FUTILE_SEND("property", "a send was planned that begin-call is certain to refuse"),
+    FUTILE_SEND("property", "a send was planned that begin-call is certain to reject"),
     CALL_TOO_EARLY("property", "a call began before the provider's Retry-After had passed"),
     RETRY_AFTER_FORGOTTEN("property", "a Retry-After is still running, but the next hint would cause a call at once"),
     CALL_TOO_LATE("property", "a call began long after the rate limit had counted it"),

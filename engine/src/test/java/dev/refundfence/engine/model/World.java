@@ -13,7 +13,7 @@ final class World {
 
     final Job job = new Job();
     final AttemptRow[] rows = new AttemptRow[ATTEMPTS + 1];
-    /** Unread evidence: one bit for each attempt's reply and one for each event. */
+    /** Unread evidence: one bit for each attempt's response and one for each event. */
     int unread;
     /** The events that are stored as observations, as bits. */
     int events;
@@ -92,15 +92,15 @@ final class World {
         return open;
     }
 
-    /** Whether the refund was refused temporarily, so that it may be sent again at once, whatever the key's age. */
-    boolean isRefusedForNow(Setting setting) {
-        int refused = 0;
+    /** Whether the refund was rejected temporarily, so that it may be sent again at once, whatever the key's age. */
+    boolean isRejectedForNow(Setting setting) {
+        int rejected = 0;
         for (AttemptRow row : rows) {
-            refused += row.isOpenSend() && row.result == CallOutcome.DECLINED ? 1 : 0;
+            rejected += row.isOpenSend() && row.result == CallOutcome.DECLINED ? 1 : 0;
         }
-        return refused > 0
-                && (refused == openSends() || !setting.keeps(Guard.EVERY_SEND_WAS_REFUSED))
-                && (!setting.contract().storesRefusals || !setting.keeps(Guard.STORED_REFUSAL_IS_FINAL));
+        return rejected > 0
+                && (rejected == openSends() || !setting.keeps(Guard.EVERY_SEND_WAS_REJECTED))
+                && (!setting.contract().storesRejections || !setting.keeps(Guard.STORED_REJECTION_IS_FINAL));
     }
 
     /** Whether a send was begun that was neither turned away nor declined. */
@@ -141,7 +141,7 @@ final class World {
             AttemptRow row = rows[job.attempt];
             row.ended = true;
             row.endedAs = endedAs;
-            row.needsLookUp = false;
+            row.needsLookup = false;
             job.claimId = 0;
             job.leaseOver = false;
             job.claimOld = false;

@@ -59,7 +59,7 @@ final class WriteSteps {
     }
 
     /**
-     * Stores the call result in one transaction. The current holder's reply is not marked unread, because the next write
+     * Stores the call result in one transaction. The current holder's response is not marked unread, because the next write
      * evaluates it before any further send.
      */
     void stored(World world, int i) {
@@ -87,7 +87,7 @@ final class WriteSteps {
     private void offerDecisions(World world, int i, Choices<World> choices) {
         if (!write.applies(world, world.workers[i])) {
             choices.step(
-                    () -> choices.name(i) + " tries to write and is refused",
+                    () -> choices.name(i) + " tries to write and is rejected",
                     next -> write.commit(next, i, WriteDecision.REVIEW));
             return;
         }

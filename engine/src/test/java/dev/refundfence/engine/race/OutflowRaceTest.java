@@ -35,16 +35,16 @@ class OutflowRaceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ANSWERED          | WRITE     | OWN_HINT             | refund succeeded, own confirmed, refunded 1500, outside 0
-            ANSWERED          | WRITE     | OUTSIDE_HINT         | refund succeeded, refunded 1500, outside 1500, outside due
+            ANSWERED          | WRITE     | EXTERNAL_HINT         | refund succeeded, refunded 1500, outside 1500, outside due
             ANSWERED          | WRITE     | OWN_FAILURE_PROOF    | own reversed, refunded 0
-            UNREGISTERED      | REGISTER  | OUTSIDE_HINT         | outside reported, outside 1500, outside due
-            LOOKING_UP        | SHOWN     | OUTSIDE_FAILURE_HINT | outside confirmed, outside in doubt, outside due
-            LOOKING_UP        | NOT_FOUND | OUTSIDE_FAILURE_HINT | outside reported, outside in doubt, outside due
+            UNREGISTERED      | REGISTER  | EXTERNAL_HINT         | outside reported, outside 1500, outside due
+            LOOKING_UP        | SHOWN     | EXTERNAL_FAILURE_HINT | outside confirmed, outside in doubt, outside due
+            LOOKING_UP        | NOT_FOUND | EXTERNAL_FAILURE_HINT | outside reported, outside in doubt, outside due
             RELEASE_PROPOSED  | APPROVE   | OWN_HINT             | own reported, own due
-            RELEASE_PROPOSED  | APPROVE   | OUTSIDE_HINT         | outside reported, outside 1500
+            RELEASE_PROPOSED  | APPROVE   | EXTERNAL_HINT         | outside reported, outside 1500
             RELEASE_PROPOSED  | APPROVE   | NEW_REFUND           | refunded 0, outside 0
             TRANSFER_PROPOSED | APPROVE   | OWN_HINT             | own reported, outside 3000
-            TRANSFER_PROPOSED | APPROVE   | OUTSIDE_HINT         | outside reported, outside 3000
+            TRANSFER_PROPOSED | APPROVE   | EXTERNAL_HINT         | outside reported, outside 3000
             TRANSFER_PROPOSED | APPROVE   | NEW_REFUND           | reserved 1500, outside 1500
             """)
     void two_steps_end_as_in_some_serial_order_wherever_they_meet(Start start, Step one, Step other, String always) {

@@ -18,22 +18,22 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class OutflowScene {
         UNREGISTERED,
         /** Its refund's holder has stored a success, and has not written. */
         ANSWERED,
-        /** A hint has reported a refund from the dashboard, and its look-up is claimed. */
+        /** A hint has reported a refund from the dashboard, and its lookup is claimed. */
         LOOKING_UP,
         /** Its refund is in review, and "nothing moved" waits for its approval. */
         RELEASE_PROPOSED,
@@ -67,8 +67,8 @@ final class OutflowScene {
         WRITE,
         OWN_HINT,
         OWN_FAILURE_PROOF,
-        OUTSIDE_HINT,
-        OUTSIDE_FAILURE_HINT,
+        EXTERNAL_HINT,
+        EXTERNAL_FAILURE_HINT,
         SHOWN,
         NOT_FOUND,
         APPROVE
@@ -78,7 +78,7 @@ final class OutflowScene {
     private final String payment = UUID.randomUUID().toString();
     private Fence holder;
     private String providerKey;
-    private OutflowLookUps.Claim lookUp;
+    private OutflowLookups.Claim lookUp;
     private long proposal;
     private String effect;
 
@@ -94,9 +94,9 @@ final class OutflowScene {
                 store.answered(holder, NextAction.SEND, new ProviderOutcome.Succeeded("own-" + payment));
             }
             case LOOKING_UP -> {
-                take(Step.OUTSIDE_HINT, store.transactions);
+                take(Step.EXTERNAL_HINT, store.transactions);
                 long id = store.transactions.read(this::outflows).getFirst().getId();
-                lookUp = lookUps(store.transactions).claim(id, CONTRACT).orElseThrow();
+                lookUp = lookups(store.transactions).claim(id, CONTRACT).orElseThrow();
             }
             case RELEASE_PROPOSED -> {
                 send();
@@ -124,9 +124,9 @@ final class OutflowScene {
     }
 
     private void propose(Resolution resolution, Resolutions.DecisionMode manner) {
-        ResolutionAnswer answer =
+        ResolutionResult answer =
                 store.resolutions.propose(store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
-        proposal = ((ResolutionAnswer.AwaitingApproval) answer).id();
+        proposal = ((ResolutionResult.AwaitingApproval) answer).id();
         effect = new Reviews(store.transactions)
                 .proposals(List.of(proposal))
                 .getFirst()
@@ -149,14 +149,14 @@ final class OutflowScene {
             case WRITE -> RaceStep.word(new ClosingSteps(over, "worker-1", StoreFixture::contract).write(holder));
             case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);
             case OWN_FAILURE_PROOF -> store(over, event(true, Status.FAILED), true);
-            case OUTSIDE_HINT -> store(over, event(false, Status.SUCCEEDED), false);
-            case OUTSIDE_FAILURE_HINT -> store(over, event(false, Status.FAILED), false);
+            case EXTERNAL_HINT -> store(over, event(false, Status.SUCCEEDED), false);
+            case EXTERNAL_FAILURE_HINT -> store(over, event(false, Status.FAILED), false);
             case SHOWN -> {
-                lookUps(over).storeFoundRefund(lookUp, event(false, Status.SUCCEEDED));
+                lookups(over).storeFoundRefund(lookUp, event(false, Status.SUCCEEDED));
                 yield "written";
             }
             case NOT_FOUND -> {
-                lookUps(over).storeUnsuccessfulLookUp(lookUp, new ProviderOutcome.NotFound("by id"));
+                lookups(over).storeUnsuccessfulLookup(lookUp, new ProviderOutcome.NotFound("by id"));
                 yield "written";
             }
             case APPROVE ->
@@ -170,8 +170,8 @@ final class OutflowScene {
         };
     }
 
-    private static OutflowLookUps lookUps(Transactions over) {
-        return new OutflowLookUps(over, Duration.ofHours(1));
+    private static OutflowLookups lookups(Transactions over) {
+        return new OutflowLookups(over, Duration.ofHours(1));
     }
 
     private ProviderEvent event(boolean own, Status status) {
@@ -180,7 +180,7 @@ final class OutflowScene {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(own ? providerKey : null, refund.providerRefundId()),
                 send -> refund.outcome(),
-                new Reply(status.word(), AMOUNT, "{}"),
+                new Response(status.word(), AMOUNT, "{}"),
                 refund);
     }
 
@@ -205,7 +205,7 @@ final class OutflowScene {
         PaymentsRecord row = PaymentTables.find(sql, SHOP.value(), payment);
         facts.add("reserved " + row.getReservedMinor());
         facts.add("refunded " + row.getRefundedMinor());
-        facts.add("outside " + row.getOutsideMinor());
+        facts.add("outside " + row.getExternalMinor());
         PaymentBooks books = PaymentTables.readBooks(sql, row);
         books.cases().forEach(one -> facts.add("case " + one.reason().word()));
         for (Outflow outflow : books.outflows()) {
@@ -214,8 +214,8 @@ final class OutflowScene {
             facts.add(name + (outflow.status().hasContradictingHint() ? "in doubt" : "certain"));
         }
         for (OutflowsRecord outflow : outflows(sql)) {
-            boolean due = outflow.getNextLookUpAt() != null
-                    && !outflow.getNextLookUpAt().isAfter(DatabaseClock.read(sql));
+            boolean due = outflow.getNextLookupAt() != null
+                    && !outflow.getNextLookupAt().isAfter(DatabaseClock.read(sql));
             facts.add(outflow.getReference().replaceAll("-.*", " ") + (due ? "due" : "not due"));
         }
         return facts;

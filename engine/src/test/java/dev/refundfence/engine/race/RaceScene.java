@@ -9,7 +9,7 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.race.RaceStep.RaceManner;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -82,7 +82,7 @@ record RaceScene(
     }
 
     /** Approves the proposal; for {@code OTHER}, proposes the opposite. */
-    ResolutionAnswer resolve(RaceManner manner) {
+    ResolutionResult resolve(RaceManner manner) {
         if (manner != RaceManner.OTHER) {
             return store.resolutions.approve(
                     proposals.getFirst(), "release 15.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);

@@ -25,13 +25,13 @@ enum RaceStart {
     HELD_TOO_LONG,
     /** Claim 1 holds it and has begun its send; no result is stored. */
     SENDING,
-    /** The send of claim 1 has no result, and a look-up is due. */
+    /** The send of claim 1 has no result, and a lookup is due. */
     UNANSWERED,
-    /** As sending, and then claim 2 took it over for a look-up that was not begun. */
+    /** As sending, and then claim 2 took it over for a lookup that was not begun. */
     TAKEN_OVER,
-    /** As taken over, and the look-up was begun, so that two calls are without an answer. */
+    /** As taken over, and the lookup was begun, so that two calls are without an answer. */
     LOOKING_UP,
-    /** As looking up, and the look-up's reply is stored but not evaluated. */
+    /** As looking up, and the lookup's response is stored but not evaluated. */
     LOOKED_UP,
     /** As looked up, and the lease of claim 2 is over. */
     LOOKED_UP_TOO_LONG,
@@ -39,9 +39,9 @@ enum RaceStart {
     NEVER_SENT,
     /** Claim 1 sent it two hours ago and claim 2 moved it to review; a resolution was proposed. */
     REVIEW,
-    /** As review, and evidence took it out of there while the proposal waits; due for a look-up. */
+    /** As review, and evidence took it out of there while the proposal waits; due for a lookup. */
     REOPENED,
-    /** As reopened, and claim 3 holds it for a look-up that was not begun. */
+    /** As reopened, and claim 3 holds it for a lookup that was not begun. */
     RECLAIMED,
     /** As reclaimed, and the lease of claim 3 is over. */
     RECLAIMED_TOO_LONG,

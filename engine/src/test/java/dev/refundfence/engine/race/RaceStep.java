@@ -6,7 +6,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
@@ -29,7 +29,7 @@ enum RaceStep {
     RESCHEDULE,
     FAIL,
     REVIEW,
-    /** Stores the reply to a call that has no result yet. */
+    /** Stores the response to a call that has no result yet. */
     OBSERVE,
     CANCEL,
     /** An operator approves another operator's proposal. */
@@ -46,8 +46,9 @@ enum RaceStep {
 
     static String word(Object answer) {
         return switch (answer) {
-            case ResolutionAnswer.Refused refused -> refused.obstacle().name().toLowerCase(Locale.ROOT);
-            case ResolutionAnswer.Applied applied -> applied.alreadyApplied() ? "already_applied" : "applied";
+            case ResolutionResult.Rejected rejected ->
+                rejected.obstacle().name().toLowerCase(Locale.ROOT);
+            case ResolutionResult.Applied applied -> applied.alreadyApplied() ? "already_applied" : "applied";
             default -> AnswerWord.of(answer);
         };
     }
@@ -84,7 +85,7 @@ enum RaceStep {
         PLAIN,
         /** The same execution once more, as when a step is delivered twice. */
         COPY,
-        /** Another actor: another claimer, the previous holder, another call's reply, or another operator. */
+        /** Another actor: another claimer, the previous holder, another call's response, or another operator. */
         OTHER;
 
         static RaceManner of(String words) {

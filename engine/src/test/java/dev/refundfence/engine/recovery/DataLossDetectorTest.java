@@ -14,7 +14,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.recovery.DataLossDetector.WorkflowResult;
 import dev.refundfence.engine.types.RecoveryCause;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.lang.reflect.InvocationHandler;
@@ -70,7 +70,7 @@ class DataLossDetectorTest {
 
         member.checkDatabase();
 
-        assertThat(store.claim(store.accepted()).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(store.claim(store.accepted()).result()).isEqualTo(ClaimResult.Result.CLAIMED);
     }
 
     @Test

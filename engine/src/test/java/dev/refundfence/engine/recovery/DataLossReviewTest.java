@@ -17,8 +17,8 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.ReviewFixture;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
@@ -27,7 +27,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -60,8 +60,8 @@ class DataLossReviewTest {
 
         store.rows.resumeSends();
         for (long each : jobs) {
-            ResolutionAnswer proposed = store.resolutions.propose(desk.proposal(each, SEND_AGAIN), DecisionMode.BULK);
-            long proposal = ((ResolutionAnswer.AwaitingApproval) proposed).id();
+            ResolutionResult proposed = store.resolutions.propose(desk.proposal(each, SEND_AGAIN), DecisionMode.BULK);
+            long proposal = ((ResolutionResult.AwaitingApproval) proposed).id();
             assertUnsentInReview(each);
 
             store.resolutions.approve(proposal, store.standing(each).effect(), "bob", DecisionMode.BULK);
@@ -120,7 +120,7 @@ class DataLossReviewTest {
         assertThat(new LowBalances(store.transactions).releaseToppedUp(10)).containsExactly(job);
 
         assertUnsentInReview(job);
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
     }
 
     @Test
@@ -168,7 +168,7 @@ class DataLossReviewTest {
         ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
         store.recoverFromDataLoss();
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
         assertThat(desk.reasons()).isEmpty();
 
         Reports.deliver(store, store.rows.job(job).getProviderKey(), paid, true);
@@ -249,11 +249,11 @@ class DataLossReviewTest {
         assertThat(sendWithUnexplainedRefunds()).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDS_UNEXPLAINED));
     }
 
-    private BeginAnswer sendWithUnexplainedRefunds() {
+    private BeginCallResult sendWithUnexplainedRefunds() {
         var read = new PaymentRead.Described(
                 new Money(10_000, "EUR"), null, false, PaymentRead.RefundCoverage.UNEXPLAINED);
         Fence fence = store.claimed(job);
-        BeginAnswer answer = store.calls.begin(
+        BeginCallResult answer = store.calls.begin(
                 fence, NextAction.SEND, read, store.rows.paymentOf(job).getReadVersion(), send -> "request");
         store.writes.write(fence);
         return answer;

@@ -7,7 +7,7 @@ import dev.refundfence.engine.calls.Worker;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.review.ReviewFixture;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.RefundState;
 
 /** A store, and a worker whose provider pays every send, so that a second send is visible. */
@@ -27,7 +27,7 @@ final class RecoveryFixture implements AutoCloseable {
             if (store.rows.job(job).getNextRunAt() != null) {
                 store.rows.goesBy(job, "1 MINUTE");
             }
-            ClaimAnswer claim = store.claim(job);
+            ClaimResult claim = store.claim(job);
             if (claim.fence() == null) {
                 return;
             }

@@ -12,9 +12,9 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ class RepeatedRequestTest {
     void is_booked_without_a_send(long paidMinor, boolean all, Long seenMinor) {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, paidMinor), true);
 
-        AcceptAnswer answer = repeat(all ? 0 : paidMinor, all, seenMinor);
+        IntakeResult answer = repeat(all ? 0 : paidMinor, all, seenMinor);
 
         assertBooked(answer, paidMinor);
         assertThat(fixture.desk.refundable(payment)).isEqualTo(10_000 - paidMinor);
@@ -99,13 +99,13 @@ class RepeatedRequestTest {
         return new ReportedRefund(id, List.of("debit-" + payment), new Money(10_000, "EUR"), status, null);
     }
 
-    private AcceptAnswer repeat(long minor, boolean all, Long seenMinor) {
+    private IntakeResult repeat(long minor, boolean all, Long seenMinor) {
         return store.acceptances.accept(new ValidRefundRequest(
                 KEY, payment, new Money(minor, "EUR"), ValidRefundRequest.Extras.NONE, null, all, seenMinor));
     }
 
-    private void assertBooked(AcceptAnswer answer, long minor) {
-        assertThat(answer).isInstanceOf(AcceptAnswer.Accepted.class);
+    private void assertBooked(IntakeResult answer, long minor) {
+        assertThat(answer).isInstanceOf(IntakeResult.Accepted.class);
         long job = store.rows.jobId(KEY);
         fixture.work(job);
         assertThat(fixture.state(job)).isEqualTo(RefundState.SUCCEEDED);
@@ -116,7 +116,7 @@ class RepeatedRequestTest {
     private void assertExceedsBalance() {
         assertThat(repeat(10_000, false, null))
                 .isInstanceOfSatisfying(
-                        AcceptAnswer.Refused.class,
-                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE));
+                        IntakeResult.Rejected.class,
+                        rejected -> assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE));
     }
 }

@@ -71,7 +71,7 @@ class AuditLogTest {
         ReviewFixture desk = new ReviewFixture(store);
         Proposal booking = store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-x", 1_400L));
         long id = desk.waiting(booking);
-        // A repetition and a refusal leave no entry.
+        // A repetition and a rejection leave no entry.
         desk.propose(booking);
         store.approve(id, "ann");
         store.approve(id, "bob");

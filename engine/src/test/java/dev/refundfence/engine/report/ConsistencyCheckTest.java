@@ -7,7 +7,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.report.ConsistencyCheck.Inconsistency;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Fence;
@@ -39,7 +39,7 @@ class ConsistencyCheckTest {
     void books_of_open_and_closed_refunds_have_no_differences() {
         completed();
         store.accepted();
-        Fence failed = store.refused();
+        Fence failed = store.rejected();
         store.write(failed, new Decision.Fail("card_gone"));
         assertThat(books.findInconsistencies()).isEmpty();
     }
@@ -103,7 +103,7 @@ class ConsistencyCheckTest {
         assertThat(books.findInconsistencies())
                 .contains(new Inconsistency("outflows", "refund row " + -job, 0, 1_500))
                 .extracting(Inconsistency::what)
-                .contains("outside_minor", "plain", "number of missing or outdated cases");
+                .contains("external_minor", "plain", "number of missing or outdated cases");
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id < 0");
     }
 
@@ -136,10 +136,10 @@ class ConsistencyCheckTest {
     @Test
     void payment_is_registered_once_and_a_late_repeat_does_not_lower_it() {
         Payment payment = payment("pay-books", 10_000);
-        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
-        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegistrationResult.Registered.class);
+        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         assertThat(store.paymentIntake.register(payment("pay-books", 9_999)))
-                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+                .isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         StoredPayment stored =
                 store.payments.find(StoreFixture.SHOP, "pay-books").orElseThrow();
         assertThat(stored.payment()).isEqualTo(payment);

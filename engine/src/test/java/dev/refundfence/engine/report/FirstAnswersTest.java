@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.dispatch.StallCause;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -24,7 +24,7 @@ class FirstAnswersTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private StandstillCause whyCannotSend;
+    private StallCause whyCannotSend;
 
     private final FirstAnswers answers = new FirstAnswers(store.transactions, () -> whyCannotSend);
 
@@ -42,7 +42,7 @@ class FirstAnswersTest {
     }
 
     @Test
-    void a_lost_reply_is_waited_for_until_the_providers_id_is_known() {
+    void a_lost_response_is_waited_for_until_the_providers_id_is_known() {
         long refund = store.accepted();
         change(refund, "next_action = 'reconcile', next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
         assertThat(isOver(refund)).isFalse();
@@ -88,7 +88,7 @@ class FirstAnswersTest {
         long queued = store.accepted();
         long inFlight = store.sending().jobId();
 
-        whyCannotSend = StandstillCause.TEMPORAL_UNREACHABLE;
+        whyCannotSend = StallCause.TEMPORAL_UNREACHABLE;
 
         assertThat(isOver(queued)).isTrue();
         assertThat(isOver(inFlight)).isFalse();

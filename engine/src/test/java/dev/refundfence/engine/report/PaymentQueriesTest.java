@@ -24,7 +24,7 @@ class PaymentQueriesTest {
 
         PaymentQueries.Details details = queries.details("shop", payment);
 
-        assertThat(details.stored().outsideMinor()).isEqualTo(750L);
+        assertThat(details.stored().externalMinor()).isEqualTo(750L);
         assertThat(details.disputes())
                 .extracting(report -> report.amount().minor())
                 .containsExactly(1_500L);

@@ -26,7 +26,7 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
@@ -34,7 +34,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.Waits;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ class ActingAloneTest {
 
         intake.accept(request, new Requester.Operator("ann"));
         assertThat(intake.accept(request, new Requester.Operator("ann")))
-                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+                .isInstanceOf(IntakeResult.AlreadyAccepted.class);
         assertThat(List.of(decide(transfer), decide(transfer))).containsOnly(ALONE);
 
         assertThat(refund(payment, 3_000)).isEqualTo(ALONE);
@@ -156,7 +156,7 @@ class ActingAloneTest {
     }
 
     @Test
-    void second_tab_is_refused_and_a_script_that_has_not_seen_the_first_refund_waits() {
+    void second_tab_is_rejected_and_a_script_that_has_not_seen_the_first_refund_waits() {
         ValidRefundRequest secondTab = seen(payment, 2_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), new Requester.Operator("ann"))))
                 .isEqualTo(ALONE);
@@ -303,11 +303,11 @@ class ActingAloneTest {
         assertThat(brief(store.transactions.read(sql -> intake.acceptPreviewed(sql, line, terms, 0))))
                 .isEqualTo(WAITS);
         assertThat(resolutions.propose(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED), DecisionMode.BULK))
-                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+                .isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 
     @Test
-    void the_callers_daily_limit_holds_and_its_refusal_counts_nothing() {
+    void the_callers_daily_limit_holds_and_its_rejection_counts_nothing() {
         RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
         limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
@@ -323,7 +323,7 @@ class ActingAloneTest {
                 .isEqualTo(WAITS);
 
         var approvals = new Approver(store.transactions);
-        assertThat(approvals.approve(approvals.look(request.key()), "ann")).isEqualTo("OWN_RESOLUTION");
+        assertThat(approvals.approve(approvals.look(request.key()), "ann")).isEqualTo("SELF_APPROVAL");
     }
 
     @Test
@@ -423,11 +423,11 @@ class ActingAloneTest {
         return outcome(resolutions.propose(proposal, DecisionMode.SINGLE));
     }
 
-    private static String outcome(ResolutionAnswer answer) {
+    private static String outcome(ResolutionResult answer) {
         return switch (answer) {
-            case ResolutionAnswer.Applied applied -> ALONE;
-            case ResolutionAnswer.AwaitingApproval waiting -> WAITS;
-            case ResolutionAnswer other -> other.toString();
+            case ResolutionResult.Applied applied -> ALONE;
+            case ResolutionResult.AwaitingApproval waiting -> WAITS;
+            case ResolutionResult other -> other.toString();
         };
     }
 
@@ -438,12 +438,12 @@ class ActingAloneTest {
                 : WAITS;
     }
 
-    private static String brief(AcceptAnswer answer) {
-        if (answer instanceof AcceptAnswer.Refused refused) {
-            return refused.code().word();
+    private static String brief(IntakeResult answer) {
+        if (answer instanceof IntakeResult.Rejected rejected) {
+            return rejected.code().word();
         }
         return Reviews.HELD_APPROVAL.equals(
-                        ((AcceptAnswer.Accepted) answer).refund().waitsFor())
+                        ((IntakeResult.Accepted) answer).refund().waitsFor())
                 ? WAITS
                 : ALONE;
     }

@@ -65,12 +65,12 @@ class ApprovalDecisionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"refund", "request", "outside refund", "transfer"})
+    @ValueSource(strings = {"refund", "request", "external refund", "transfer"})
     void other_money_since_the_page_was_opened_must_be_seen_first(String money) {
         switch (money) {
             case "refund" -> store.accepted(payment);
             case "request" -> asked();
-            case "outside refund" -> desk.outside(payment, 100, false);
+            case "external refund" -> desk.outside(payment, 100, false);
             default ->
                 desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 200L, null, null, null, null)));
         }
@@ -91,7 +91,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
+    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_rejected() {
         try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
             var approving = CompletableFuture.supplyAsync(() -> approvals.approve(shown, "bob"));
             Blocked.untilWaiting(store, approving);

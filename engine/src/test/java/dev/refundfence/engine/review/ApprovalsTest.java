@@ -22,7 +22,7 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.rules.OtherMoney;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.HoldReason;
@@ -31,10 +31,10 @@ import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.ClaimResult.Result;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +113,7 @@ class ApprovalsTest {
         ValidRefundRequest whole = StoreFixture.request(payment, 10_000);
         ValidRefundRequest ofCaller = StoreFixture.request(payment, 10_000);
         limited.accept(whole, new Requester.Operator("ann"));
-        assertThat(brief(limited.accept(ofCaller))).isEqualTo("balance_undecided");
+        assertThat(brief(limited.accept(ofCaller))).isEqualTo("balance_reserved");
 
         approvals.reject(approvals.look(whole.key()), "a mistake", "ann");
 
@@ -121,11 +121,11 @@ class ApprovalsTest {
     }
 
     @Test
-    void refusal_is_final_once_the_other_refund_is_approved_or_if_it_would_not_fit_anyway() {
+    void rejection_is_final_once_the_other_refund_is_approved_or_if_it_would_not_fit_anyway() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
-        assertThat(brief(intake.accept(fitsAlone))).isEqualTo("balance_undecided");
+        assertThat(brief(intake.accept(fitsAlone))).isEqualTo("balance_reserved");
 
         approvals.approve(shown, "bob");
 
@@ -177,7 +177,7 @@ class ApprovalsTest {
     void approver_sees_what_has_left_the_payment_elsewhere() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(approvals.look(key).otherMoney().outsideMinor()).isEqualTo(700);
+        assertThat(approvals.look(key).otherMoney().externalMinor()).isEqualTo(700);
     }
 
     @Test
@@ -198,7 +198,7 @@ class ApprovalsTest {
         long failed = desk.failed();
         desk.waiting(desk.proposal(failed, PAID_ANOTHER_WAY));
 
-        assertThat(approvals.look(replacementOf(failed)).otherMoney().outsideMinor())
+        assertThat(approvals.look(replacementOf(failed)).otherMoney().externalMinor())
                 .isEqualTo(1_500);
     }
 
@@ -210,9 +210,9 @@ class ApprovalsTest {
 
     @Test
     void another_operator_approves_it_once_and_a_replay_does_nothing() {
-        assertThat(approvals.approve(shown, "ANN")).isEqualTo("OWN_RESOLUTION");
+        assertThat(approvals.approve(shown, "ANN")).isEqualTo("SELF_APPROVAL");
         assertThat(store.resolutions.approve(shown.proposal(), "send 1.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
-                .isInstanceOf(ResolutionAnswer.Refused.class);
+                .isInstanceOf(ResolutionResult.Rejected.class);
         assertThat(approvals.approve(shown, "bob")).isEqualTo("applied");
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
         store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
@@ -323,7 +323,7 @@ class ApprovalsTest {
 
     @Test
     void caller_can_cancel_meanwhile() {
-        assertThat(store.cancels.cancel(key)).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(key)).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
     }
@@ -363,7 +363,7 @@ class ApprovalsTest {
                 .containsExactly(
                         "AlreadyAccepted",
                         "Accepted",
-                        "balance_undecided",
+                        "balance_reserved",
                         "Accepted",
                         "exceeds_refundable",
                         "daily_limit_exceeded",
@@ -378,9 +378,9 @@ class ApprovalsTest {
                 .toList();
     }
 
-    private static String brief(AcceptAnswer answer) {
-        if (answer instanceof AcceptAnswer.Refused refused) {
-            return refused.code().word();
+    private static String brief(IntakeResult answer) {
+        if (answer instanceof IntakeResult.Rejected rejected) {
+            return rejected.code().word();
         }
         return answer == null ? "Accepted" : answer.getClass().getSimpleName();
     }
@@ -389,7 +389,7 @@ class ApprovalsTest {
         String payment = store.payment(10_000, amount.currency());
         ValidRefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
         Requester requester = operator == null ? Requester.SHOP : new Requester.Operator(operator);
-        return ((AcceptAnswer.Accepted) intake.accept(request, requester))
+        return ((IntakeResult.Accepted) intake.accept(request, requester))
                 .refund()
                 .jobId();
     }

@@ -4,7 +4,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.provider.PaymentRead;
@@ -37,12 +37,12 @@ public final class Approver {
         return word(resolutions.reject(seen.proposal(), reason, operator));
     }
 
-    private static String word(ResolutionAnswer answer) {
+    private static String word(ResolutionResult answer) {
         return switch (answer) {
-            case ResolutionAnswer.Applied applied -> applied.alreadyApplied() ? "repeated" : "applied";
-            case ResolutionAnswer.AwaitingApproval waiting -> "waiting";
-            case ResolutionAnswer.Rejected rejected -> "rejected";
-            case ResolutionAnswer.Refused refused -> refused.obstacle().name();
+            case ResolutionResult.Applied applied -> applied.alreadyApplied() ? "repeated" : "applied";
+            case ResolutionResult.AwaitingApproval waiting -> "waiting";
+            case ResolutionResult.ProposalRejected rejected -> "rejected";
+            case ResolutionResult.Rejected rejected -> rejected.obstacle().name();
         };
     }
 }

@@ -54,6 +54,6 @@ class CasesTest {
 
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), false);
 
-        assertThat(desk.reasons()).containsExactly("booking_differs");
+        assertThat(desk.reasons()).containsExactly("recorded_refund_mismatch");
     }
 }

@@ -15,10 +15,10 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowState;
@@ -55,14 +55,14 @@ class ChoicesTest {
         confirm_nothing_moved:TOO_EARLY paid_another_way:TOO_EARLY
         not looked up     | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
         confirm_nothing_moved:LOOK_UP_FIRST paid_another_way:LOOK_UP_FIRST
-        look-up not begun | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
+        lookup not begun | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
         confirm_nothing_moved:LOOK_UP_FIRST paid_another_way:LOOK_UP_FIRST
-        look-up failed    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way*
+        lookup failed    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way*
         flag cleared      | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* \
         paid_another_way:PAYMENT_DISPUTED
-        old key           | look_up_again send_again:KEY_TOO_OLD confirm_succeeded* confirm_nothing_moved* paid_another_way*
-        paid              | look_up_again send_again:OUTFLOW_COUNTS both_owed:OUTFLOW_COUNTS confirm_succeeded* \
-        confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way:OUTFLOW_COUNTS
+        old key           | look_up_again send_again:PROVIDER_KEY_EXPIRED confirm_succeeded* confirm_nothing_moved* paid_another_way*
+        paid              | look_up_again send_again:PAYOUT_RECORDED both_owed:PAYOUT_RECORDED confirm_succeeded* \
+        confirm_nothing_moved:PAYOUT_RECORDED paid_another_way:PAYOUT_RECORDED
         external          | look_up_again send_again* already_paid* both_owed* confirm_succeeded* \
         confirm_nothing_moved* paid_another_way:MAY_BE_PAID
         hinted external   | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way:MAY_BE_PAID
@@ -70,20 +70,20 @@ class ChoicesTest {
         paid_another_way:MAY_BE_PAID
         disputed          | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* \
         paid_another_way:PAYMENT_DISPUTED
-        transfer proposed | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded* \
-        confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way*
+        transfer proposed | look_up_again send_again:PAYOUT_RECORDED confirm_succeeded* \
+        confirm_nothing_moved:PAYOUT_RECORDED paid_another_way*
         ready             | ''
         succeeded         | ''
         failed            | paid_another_way*
         returned          | paid_another_way*
-        failed but paid   | already_paid:OUTFLOW_COUNTS both_owed:OUTFLOW_COUNTS confirm_succeeded* \
-        paid_another_way:OUTFLOW_COUNTS
+        failed but paid   | already_paid:PAYOUT_RECORDED both_owed:PAYOUT_RECORDED confirm_succeeded* \
+        paid_another_way:PAYOUT_RECORDED
         failed, external  | already_paid* both_owed* paid_another_way:MAY_BE_PAID
         payment           | record_transfer move_payment*
         payment, hint     | confirm_outflow dismiss_outflow record_transfer move_payment*
         payment, exceeded | dismiss_outflow accept_difference* record_transfer move_payment*
         """)
-    void every_offered_choice_is_accepted_and_every_other_is_refused_as_announced(String scene, String expected) {
+    void every_offered_choice_is_accepted_and_every_other_is_rejected_as_announced(String scene, String expected) {
         Subject subject = subject(scene);
         ReviewState standing = store.resolutions.reviewState(subject);
         assertThat(standing.choices().stream().map(ChoicesTest::brief).collect(Collectors.joining(" ")))
@@ -112,7 +112,7 @@ class ChoicesTest {
     }
 
     private void accept(Subject subject, ReviewState.Choice choice) {
-        ResolutionAnswer answer = propose(subject, choice.resolution());
+        ResolutionResult answer = propose(subject, choice.resolution());
         // The outflows and the transfer that these decisions about a payment name are above the limit for acting alone.
         if (choice.needsApproval() || subject instanceof Subject.OfPayment) {
             assertThat(answer).as(brief(choice)).isInstanceOf(AwaitingApproval.class);
@@ -129,7 +129,7 @@ class ChoicesTest {
     }
 
     /** Names what the page would have filled in. */
-    private ResolutionAnswer propose(Subject subject, Resolution resolution) {
+    private ResolutionResult propose(Subject subject, Resolution resolution) {
         ReviewState standing = store.resolutions.reviewState(subject);
         List<PaymentBooks.OutflowEntry> shown = Stream.concat(
                         standing.outflows().stream(), standing.external().outflows().stream())
@@ -175,9 +175,9 @@ class ChoicesTest {
             case "never sent" -> store.toReview(store.held()).jobId();
             case "in flight" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "1 MINUTE"));
             case "not looked up" -> store.toReview(store.sending()).jobId();
-            case "look-up not begun" ->
+            case "lookup not begun" ->
                 store.toReview(store.takenOver(store.sending())).jobId();
-            case "look-up failed" -> afterFailedLookUp();
+            case "lookup failed" -> afterFailedLookup();
             case "flag cleared" -> after(desk.inReview(), job -> disputeWithoutFlag(desk.paymentOf(job)));
             case "old key" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "23 HOUR"));
             case "paid" -> desk.paidInReview(1_500);
@@ -198,7 +198,7 @@ class ChoicesTest {
         };
     }
 
-    private long afterFailedLookUp() {
+    private long afterFailedLookup() {
         Fence asker = store.takenOver(store.sending());
         store.begin(asker, NextAction.RECONCILE);
         store.answered(asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("http_500"));

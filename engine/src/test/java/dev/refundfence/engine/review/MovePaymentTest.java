@@ -18,13 +18,13 @@ import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ class MovePaymentTest {
         desk.outside(payment, 3_000, true);
         long move = desk.waiting(move());
         assertThat(desk.standing(payment).effect()).isEqualTo("move 100.00 EUR to outlet");
-        assertThat(obstacle(store.approve(move, "ann"))).isEqualTo(Obstacle.OWN_RESOLUTION);
+        assertThat(obstacle(store.approve(move, "ann"))).isEqualTo(Obstacle.SELF_APPROVAL);
 
         assertThat(store.approve(move, "bob")).isEqualTo(new Applied(move, false));
         assertThat(store.approve(move, "bob")).isEqualTo(new Applied(move, true));
@@ -61,8 +61,8 @@ class MovePaymentTest {
         assertThat(stored(OUTLET).refundableMinor()).isEqualTo(7_000);
         assertThat(stored(SHOP).refundableMinor()).isZero();
         assertThat(ask(SHOP))
-                .isEqualTo(new AcceptAnswer.Refused(RefusalCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE));
-        assertThat(ask(OUTLET)).isInstanceOf(AcceptAnswer.Accepted.class);
+                .isEqualTo(new IntakeResult.Rejected(RejectionCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE));
+        assertThat(ask(OUTLET)).isInstanceOf(IntakeResult.Accepted.class);
         assertThat(desk.standing(payment).choices()).isEmpty();
         assertThat(store.disputes.reportLoss(SHOP, payment, "dp-1", null, false))
                 .isEmpty();
@@ -102,7 +102,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void it_stays_after_a_send_even_a_refused_one_and_after_a_transfer() {
+    void it_stays_after_a_send_even_a_rejected_one_and_after_a_transfer() {
         String sent = desk.paymentOf(desk.failed());
         desk.apply(desk.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 700L, null, null, null, null)));
 
@@ -144,7 +144,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void later_line_for_all_is_refused_and_not_skipped_as_refunded() {
+    void later_line_for_all_is_rejected_and_not_skipped_as_refunded() {
         desk.apply(move());
 
         assertThat(batches.lines(batches.checked(BatchFixture.ANN, List.of(line(null)))))
@@ -164,7 +164,7 @@ class MovePaymentTest {
         return new RefundKey(caller, new OperationKey("after-the-move"));
     }
 
-    private AcceptAnswer ask(Caller caller) {
+    private IntakeResult ask(Caller caller) {
         return store.acceptances.accept(new ValidRefundRequest(
                 keyOf(caller), payment, new Money(1_000, "EUR"), ValidRefundRequest.Extras.NONE));
     }

@@ -9,14 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +72,7 @@ class MovedMoneyTest {
         store.cancels.cancel(store.rows.key(other));
         assertThat(balance(job)).containsExactly(0L, 2_000L, 0L);
         assertThat(store.acceptances.accept(StoreFixture.request(payment, 1_001)))
-                .isInstanceOf(AcceptAnswer.Refused.class);
+                .isInstanceOf(IntakeResult.Rejected.class);
     }
 
     @Test
@@ -122,9 +122,9 @@ class MovedMoneyTest {
     void hint_of_a_success_stops_what_assumes_that_nothing_moved_until_it_is_dismissed(Resolution resolution) {
         long job = desk.inReview();
         store.evidenceArrived(job, new Succeeded("pr-" + job), false);
-        // The look-up gets no reply, and the refund goes back to review.
+        // The lookup gets no response, and the refund goes back to review.
         store.toReview(store.claimed(job));
-        assertThat(obstacle(desk.propose(desk.proposal(job, resolution)))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
+        assertThat(obstacle(desk.propose(desk.proposal(job, resolution)))).isEqualTo(Obstacle.PAYOUT_RECORDED);
 
         Details hint = ProposalDetails.ofOutflow(
                 store.standing(job).outflows().getFirst().id());

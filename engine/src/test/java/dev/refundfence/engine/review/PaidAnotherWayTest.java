@@ -13,13 +13,13 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -56,7 +56,7 @@ public class PaidAnotherWayTest {
         long job = paid(store, from);
 
         assertThat(store.standing(job).choices()).isEmpty();
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLOSED);
         assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(8_500);
         assertThat(desk.reasons()).isEmpty();
     }
@@ -82,7 +82,7 @@ public class PaidAnotherWayTest {
         desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
 
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
         assertThat(desk.reasons()).containsExactly("paid_twice");
 
         Details difference =
@@ -92,7 +92,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void it_is_refused_for_a_refund_that_was_never_owed() {
+    void it_is_rejected_for_a_refund_that_was_never_owed() {
         ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
         store.acceptances.accept(tooMuch);
         long cancelled = store.accepted();
@@ -139,7 +139,7 @@ public class PaidAnotherWayTest {
         Fence send = store.claimed(job);
         assertThat(store.begin(send, NextAction.SEND))
                 .extracting("reason")
-                .isEqualTo(StopReason.OTHER_MONEY_UNCONFIRMED);
+                .isEqualTo(StopReason.EXTERNAL_MONEY_UNCONFIRMED);
         store.writes.write(send);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
@@ -147,7 +147,7 @@ public class PaidAnotherWayTest {
                 store.standing(job).outflows().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, transfer));
         store.rows.isDue(job);
-        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
+        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
@@ -169,6 +169,6 @@ public class PaidAnotherWayTest {
         store.rows.isDue(fence.jobId());
         long job = store.toReview(store.claimed(fence.jobId())).jobId();
 
-        assertThat(obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY)))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
+        assertThat(obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY)))).isEqualTo(Obstacle.PAYOUT_RECORDED);
     }
 }

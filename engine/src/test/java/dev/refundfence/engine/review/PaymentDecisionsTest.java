@@ -12,10 +12,10 @@ import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.ProposalRejected;
 import dev.refundfence.engine.review.rules.ReviewState;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -60,7 +60,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void outflow_or_case_of_another_payment_is_refused() {
+    void outflow_or_case_of_another_payment_is_rejected() {
         String other = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
         Details itsCase =
@@ -80,7 +80,7 @@ class PaymentDecisionsTest {
         Details booked = ProposalDetails.ofOutflow(
                 store.standing(job).outflows().getFirst().id());
 
-        ResolutionAnswer answer = store.decide(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, booked));
+        ResolutionResult answer = store.decide(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, booked));
 
         assertThat(answer).isInstanceOf(Applied.class);
         assertThat(store.rows.events(job)).endsWith("refund.returned");
@@ -147,7 +147,7 @@ class PaymentDecisionsTest {
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
         desk.outside(payment, 100, true);
 
-        assertThat(store.resolutions.reject(id, "it is more now", "bob")).isEqualTo(new Rejected(id));
+        assertThat(store.resolutions.reject(id, "it is more now", "bob")).isEqualTo(new ProposalRejected(id));
     }
 
     private Proposal transfer() {

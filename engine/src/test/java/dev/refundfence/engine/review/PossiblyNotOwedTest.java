@@ -24,13 +24,13 @@ class PossiblyNotOwedTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @ParameterizedTest
-    @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true", "INSUFFICIENT_BALANCE, false"})
+    @CsvSource({"DECLINE_UNCLEAR, true", "NOT_CAPTURED, true", "INSUFFICIENT_BALANCE, false"})
     void no_transfer_is_offered_but_the_refund_can_be_ended(ReviewReason reason, boolean isDoubtful) {
-        var refused = store.refused();
-        store.write(refused, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
-        store.rows.sendsWereBegun(refused.jobId(), "2 HOUR");
+        var rejected = store.rejected();
+        store.write(rejected, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));
+        store.rows.sendsWereBegun(rejected.jobId(), "2 HOUR");
 
-        ReviewState standing = store.standing(refused.jobId());
+        ReviewState standing = store.standing(rejected.jobId());
 
         assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
                 .isEqualTo(!isDoubtful);
@@ -39,10 +39,10 @@ class PossiblyNotOwedTest {
 
     @ParameterizedTest
     @CsvSource({"OUTCOME_UNKNOWN", "DATA_LOSS", "FIX_AND_RESEND"})
-    void an_unclear_refusal_stops_a_transfer_in_a_review_for_another_reason(ReviewReason reason) {
+    void an_unclear_rejection_stops_a_transfer_in_a_review_for_another_reason(ReviewReason reason) {
         var sender = store.sending();
-        store.answered(sender, NextAction.SEND, new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false));
-        store.write(sender, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
+        store.answered(sender, NextAction.SEND, new Declined("new_code", ReviewReason.DECLINE_UNCLEAR, false));
+        store.write(sender, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));
         store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
 
         assertThat(store.standing(sender.jobId()).offered())

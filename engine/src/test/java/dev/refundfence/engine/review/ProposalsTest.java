@@ -27,10 +27,10 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.Proposal.Justification;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.ProposalRejected;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Resolution;
@@ -78,7 +78,7 @@ class ProposalsTest {
         RefundJobsRecord before = store.rows.job(job);
         long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
 
-        assertThat(obstacle(store.approve(id, "ANN"))).isEqualTo(Obstacle.OWN_RESOLUTION);
+        assertThat(obstacle(store.approve(id, "ANN"))).isEqualTo(Obstacle.SELF_APPROVAL);
         assertThat(obstacle(store.resolutions.approve(id, "book 1.50 EUR", "bob", DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(store.rows.job(job)).isEqualTo(before);
@@ -144,7 +144,7 @@ class ProposalsTest {
     }
 
     @Test
-    void a_refund_that_stays_pending_where_there_is_no_look_up_is_released_by_one_decision_of_two_operators() {
+    void a_refund_that_stays_pending_where_there_is_no_lookup_is_released_by_one_decision_of_two_operators() {
         Fence sent = store.sending();
         store.answered(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
         store.write(
@@ -152,10 +152,10 @@ class ProposalsTest {
                 new Decision.ManualReview(ReviewReason.PENDING_TOO_LONG, Decision.Explanation.because("no webhook")));
         store.rows.sendsWereBegun(sent.jobId(), "2 HOUR");
         Proposal release = desk.proposal(sent.jobId(), CONFIRM_NOTHING_MOVED);
-        Resolutions blind = withoutLookUp();
+        Resolutions blind = withoutLookup();
 
-        assertThat(obstacle(desk.propose(release))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
-        assertThat(obstacle(blind.propose(release, DecisionMode.BULK))).isEqualTo(Obstacle.NOT_IN_BULK);
+        assertThat(obstacle(desk.propose(release))).isEqualTo(Obstacle.PAYOUT_RECORDED);
+        assertThat(obstacle(blind.propose(release, DecisionMode.BULK))).isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
         var waiting = (AwaitingApproval) blind.propose(release, DecisionMode.SINGLE);
         assertThat(blind.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.SINGLE))
                 .isInstanceOf(Applied.class);
@@ -166,7 +166,7 @@ class ProposalsTest {
                 .containsExactly(0L);
     }
 
-    private Resolutions withoutLookUp() {
+    private Resolutions withoutLookup() {
         ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
         return new Resolutions(
                 store.transactions,
@@ -177,7 +177,7 @@ class ProposalsTest {
     }
 
     @Test
-    void in_bulk_only_a_look_up_is_decided_alone() {
+    void in_bulk_only_a_lookup_is_decided_alone() {
         assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
@@ -195,9 +195,9 @@ class ProposalsTest {
         Proposal proposal = desk.proposal(job, resolution);
 
         assertThat(obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
-                .isEqualTo(Obstacle.NOT_IN_BULK);
+                .isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
         assertThat(obstacle(store.resolutions.approve(desk.waiting(proposal), effect, "bob", DecisionMode.BULK)))
-                .isEqualTo(Obstacle.NOT_IN_BULK);
+                .isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
     }
 
     @Test
@@ -210,7 +210,7 @@ class ProposalsTest {
                         booking(proven, "pr-" + proven, 1_500),
                         booking(unproven, "pr-" + unproven, 1_400)))
                 .extracting(proposal -> obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
-                .containsOnly(Obstacle.NOT_IN_BULK);
+                .containsOnly(Obstacle.BULK_NOT_SUPPORTED);
         assertThat(store.resolutions.propose(booking(proven, "pr-" + proven, 1_400), DecisionMode.BULK))
                 .isInstanceOf(AwaitingApproval.class);
     }
@@ -229,7 +229,7 @@ class ProposalsTest {
         }
 
         assertThat(obstacle(store.resolutions.propose(desk.proposal(job, Resolution.ALREADY_PAID), DecisionMode.BULK)))
-                .isEqualTo(Obstacle.NOT_IN_BULK);
+                .isEqualTo(Obstacle.BULK_NOT_SUPPORTED);
     }
 
     @ParameterizedTest
@@ -238,9 +238,9 @@ class ProposalsTest {
         Proposal proposal = desk.proposal(job, CONFIRM_SUCCEEDED);
         long id = desk.waiting(proposal);
 
-        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new Rejected(id));
+        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new ProposalRejected(id));
 
-        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new Rejected(id));
+        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new ProposalRejected(id));
         assertThat(obstacle(store.approve(id, "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(obstacle(desk.propose(proposal))).isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(store.standing(job).proposal()).isNull();
@@ -257,7 +257,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"new refund", "evidence", "new attempt", "outside refund", "dispute", "proposal", "decision"})
+            strings = {"new refund", "evidence", "new attempt", "external refund", "dispute", "proposal", "decision"})
     void change_voids_the_page_that_was_open_and_the_proposal_that_waited(String change) {
         long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
         Proposal fromOpenPage = desk.proposal(job, LOOK_UP_AGAIN);
@@ -266,7 +266,7 @@ class ProposalsTest {
             case "new refund" -> store.accepted(desk.paymentOf(job));
             case "evidence" -> store.evidenceArrived(job, new ProviderOutcome.NotFound("by key"), true);
             case "new attempt" -> store.toReview(store.claimed(store.reopened(job)));
-            case "outside refund" -> desk.outside(desk.paymentOf(job), 100, false);
+            case "external refund" -> desk.outside(desk.paymentOf(job), 100, false);
             case "dispute" -> store.rows.dispute(desk.paymentOf(job));
             case "proposal" -> desk.waiting(desk.proposal(subject, SEND_AGAIN, Details.NONE, "cleo"));
             default -> desk.apply(desk.proposal(subject, CONFIRM_NOTHING_MOVED, Details.NONE, "cleo"));
@@ -281,7 +281,7 @@ class ProposalsTest {
     }
 
     @Test
-    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
+    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_rejected() {
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         String payment = desk.paymentOf(job);
 

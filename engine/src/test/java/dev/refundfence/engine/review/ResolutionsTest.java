@@ -15,15 +15,15 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -109,7 +109,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void id_that_another_refund_has_got_since_the_proposal_is_refused_at_the_approval() {
+    void id_that_another_refund_has_got_since_the_proposal_is_rejected_at_the_approval() {
         long job = desk.inReview();
         long other = desk.inReview();
         long waiting =
@@ -144,7 +144,7 @@ class ResolutionsTest {
                 .as("what callers read")
                 .isEqualTo("reviewed: " + resolution.word());
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
-        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLAIMED);
     }
 
     @ParameterizedTest
@@ -154,7 +154,7 @@ class ResolutionsTest {
         long waiting = desk.waiting(desk.proposal(job, resolution));
         store.rows.sendsWereBegun(job, "50 MINUTE");
 
-        Refused early = (Refused) desk.propose(desk.proposal(job, resolution));
+        Rejected early = (Rejected) desk.propose(desk.proposal(job, resolution));
 
         assertThat(early.obstacle()).isEqualTo(Obstacle.TOO_EARLY);
         assertThat(early.retryAfter()).isBetween(Duration.ofMinutes(1), Duration.ofMinutes(10));
@@ -163,18 +163,18 @@ class ResolutionsTest {
     }
 
     @Test
-    void send_again_is_refused_at_its_approval_once_the_provider_may_have_forgotten_the_key() {
+    void send_again_is_rejected_at_its_approval_once_the_provider_may_have_forgotten_the_key() {
         long job = desk.inReview();
         long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
         store.rows.sendsWereBegun(job, "23 HOUR");
 
-        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.KEY_TOO_OLD);
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.PROVIDER_KEY_EXPIRED);
     }
 
     @Test
     void old_key_does_not_matter_where_no_send_can_have_arrived() {
         Fence fence = store.sending();
-        store.endedWithoutReply(fence, new ProviderOutcome.NotSent("connection refused"));
+        store.endedWithoutResponse(fence, new ProviderOutcome.NotSent("connection refused"));
         long job = store.toReview(fence).jobId();
         store.rows.sendsWereBegun(job, "23 HOUR");
 
@@ -185,15 +185,15 @@ class ResolutionsTest {
     private long possibleDuplicate() {
         long job = store.accepted();
         desk.outside(desk.paymentOf(job), 1_500, true);
-        assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(send(job)).isInstanceOf(BeginCallResult.Rejected.class);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
         return job;
     }
 
-    private BeginAnswer send(long job) {
+    private BeginCallResult send(long job) {
         Fence fence = store.claimed(job);
-        BeginAnswer answer = store.begin(fence, NextAction.SEND);
-        if (answer instanceof BeginAnswer.Refused) {
+        BeginCallResult answer = store.begin(fence, NextAction.SEND);
+        if (answer instanceof BeginCallResult.Rejected) {
             store.writes.write(fence);
         }
         return answer;

@@ -17,11 +17,11 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.Proposal.Justification;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Applied;
+import dev.refundfence.engine.review.rules.ResolutionResult.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
@@ -29,8 +29,8 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Pending;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import java.time.Instant;
 import java.util.List;
@@ -63,8 +63,9 @@ public record ReviewFixture(StoreFixture store) {
     public long wrongAmount(long minor) {
         Fence fence = store.sending();
         long job = fence.jobId();
-        var reply = new Reply("succeeded", new Money(minor, "EUR"), "{}", "pr-" + job, null);
-        store.calls.store(new CallResult(store.rows.key(job), fence, NextAction.SEND, new Mismatch("amount"), reply));
+        var response = new Response("succeeded", new Money(minor, "EUR"), "{}", "pr-" + job, null);
+        store.calls.store(
+                new CallResult(store.rows.key(job), fence, NextAction.SEND, new Mismatch("amount"), response));
         store.writes.write(fence);
         return job;
     }
@@ -81,7 +82,7 @@ public record ReviewFixture(StoreFixture store) {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(store.rows.job(job).getProviderKey(), "pr-" + job),
                 send -> new Mismatch("amount"),
-                new Reply(status.word(), refund.amount(), "{}"),
+                new Response(status.word(), refund.amount(), "{}"),
                 refund);
         new EvidenceInbox(store.transactions)
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true), event);
@@ -134,7 +135,7 @@ public record ReviewFixture(StoreFixture store) {
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(key, id),
                 send -> refund.outcome(),
-                new Reply("succeeded", amount, "{}"),
+                new Response("succeeded", amount, "{}"),
                 refund);
         new EvidenceInbox(store.transactions)
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
@@ -163,13 +164,13 @@ public record ReviewFixture(StoreFixture store) {
                 resolution == CONFIRM_SUCCEEDED ? Details.forConfirmSucceeded("pr-" + job, null) : Details.NONE);
     }
 
-    public ResolutionAnswer propose(Proposal proposal) {
+    public ResolutionResult propose(Proposal proposal) {
         return store.resolutions.propose(proposal, DecisionMode.SINGLE);
     }
 
     /** Submits a proposal that must wait for its approval, and returns its id. */
     public long waiting(Proposal proposal) {
-        ResolutionAnswer answer = propose(proposal);
+        ResolutionResult answer = propose(proposal);
         assertThat(answer).isInstanceOf(AwaitingApproval.class);
         return ((AwaitingApproval) answer).id();
     }
@@ -179,10 +180,10 @@ public record ReviewFixture(StoreFixture store) {
         assertThat(store.decide(proposal)).isInstanceOf(Applied.class);
     }
 
-    /** The obstacle of an answer that must be a refusal. */
-    public static Obstacle obstacle(ResolutionAnswer answer) {
-        assertThat(answer).isInstanceOf(Refused.class);
-        return ((Refused) answer).obstacle();
+    /** The obstacle of an answer that must be a rejection. */
+    public static Obstacle obstacle(ResolutionResult answer) {
+        assertThat(answer).isInstanceOf(Rejected.class);
+        return ((Rejected) answer).obstacle();
     }
 
     public long refundable(String payment) {

@@ -15,18 +15,18 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -234,8 +234,8 @@ class ReviewsTest {
                 "stranger-" + UUID.randomUUID(),
                 new ProviderEvent.RefundRef("not-ours", null),
                 send -> new Succeeded("never asked"),
-                new Reply("OK", null, words));
-        InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
+                new Response("OK", null, words));
+        InboxResult.Unmatched told = (InboxResult.Unmatched) new EvidenceInbox(store.transactions)
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
         assertThat(reviews.orphans(told.observationId() - 1, 10).items())
                 .singleElement()

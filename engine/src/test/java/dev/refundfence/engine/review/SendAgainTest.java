@@ -12,10 +12,10 @@ import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -38,18 +38,18 @@ class SendAgainTest {
     private final FencedCalls calls =
             new FencedCalls(store.transactions, provider -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
-    private ResolutionAnswer sendAgain(ExpectedVersion review, ProviderContract contract) {
+    private ResolutionResult sendAgain(ExpectedVersion review, ProviderContract contract) {
         return decide(review, SEND_AGAIN, contract);
     }
 
-    private ResolutionAnswer decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
+    private ResolutionResult decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
         var resolutions = new Resolutions(
                 store.transactions,
                 provider -> contract,
                 query -> PaymentRead.NOT_READ,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
-        ResolutionAnswer answer =
+        ResolutionResult answer =
                 resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), DecisionMode.SINGLE);
         return answer instanceof AwaitingApproval(long id)
                 ? resolutions.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)
@@ -57,22 +57,22 @@ class SendAgainTest {
     }
 
     @Test
-    void age_of_the_key_does_not_matter_as_long_as_every_send_was_refused() {
-        ExpectedVersion review = store.toReview(store.refused());
+    void age_of_the_key_does_not_matter_as_long_as_every_send_was_rejected() {
+        ExpectedVersion review = store.toReview(store.rejected());
         store.rows.goesBy(review.jobId(), "3 DAY");
         assertThat(obstacle(sendAgain(review, StoreFixture.CONTRACT)))
-                .as("where refusals are final")
-                .isEqualTo(Obstacle.KEY_TOO_OLD);
-        assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionAnswer.Applied.class);
+                .as("where rejections are final")
+                .isEqualTo(Obstacle.PROVIDER_KEY_EXPIRED);
+        assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionResult.Applied.class);
 
         Fence unheard = store.claimed(review.jobId());
         var read = new PaymentRead.Described(
                 new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         assertThat(calls.begin(unheard, NextAction.SEND, read, 0, send -> "request"))
-                .isInstanceOf(BeginAnswer.Begun.class);
+                .isInstanceOf(BeginCallResult.Begun.class);
         ExpectedVersion again = store.toReview(unheard);
         store.rows.goesBy(review.jobId(), "3 DAY");
 
-        assertThat(obstacle(sendAgain(again, CONTRACT))).isEqualTo(Obstacle.KEY_TOO_OLD);
+        assertThat(obstacle(sendAgain(again, CONTRACT))).isEqualTo(Obstacle.PROVIDER_KEY_EXPIRED);
     }
 }

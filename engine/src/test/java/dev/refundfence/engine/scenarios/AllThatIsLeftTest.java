@@ -1,13 +1,13 @@
 package dev.refundfence.engine.scenarios;
 
-import static dev.refundfence.refund.RefusalCode.BALANCE_CHANGED;
-import static dev.refundfence.refund.RefusalCode.BALANCE_UNDECIDED;
-import static dev.refundfence.refund.RefusalCode.EXCEEDS_REFUNDABLE;
-import static dev.refundfence.refund.RefusalCode.PROVIDER_UNAVAILABLE;
+import static dev.refundfence.refund.RejectionCode.BALANCE_CHANGED;
+import static dev.refundfence.refund.RejectionCode.BALANCE_RESERVED;
+import static dev.refundfence.refund.RejectionCode.EXCEEDS_REFUNDABLE;
+import static dev.refundfence.refund.RejectionCode.PROVIDER_UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +26,9 @@ class AllThatIsLeftTest extends PaymentWithAPast {
         work(job(askForAll("all", null)));
 
         isDown = true;
-        assertThat(askForAll("all", 10_000L)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(ask("all", 10_000)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(ask("all", 4_000)).isInstanceOf(AcceptAnswer.Conflict.class);
+        assertThat(askForAll("all", 10_000L)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
+        assertThat(ask("all", 10_000)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
+        assertThat(ask("all", 4_000)).isInstanceOf(IntakeResult.Conflict.class);
         assertThat(paid()).containsExactly(10_000L);
     }
 
@@ -37,14 +37,14 @@ class AllThatIsLeftTest extends PaymentWithAPast {
         register();
         work(accepted("part", 450));
 
-        assertThat(askForAll("part", null)).isInstanceOf(AcceptAnswer.Conflict.class);
+        assertThat(askForAll("part", null)).isInstanceOf(IntakeResult.Conflict.class);
     }
 
     @Test
     void all_waits_for_an_open_refund_under_the_same_key() {
         register();
         long part = accepted("part", 450);
-        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_UNDECIDED);
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_RESERVED);
 
         work(part);
         work(job(askForAll("all", null)));
@@ -57,13 +57,13 @@ class AllThatIsLeftTest extends PaymentWithAPast {
         register();
         DashboardProvider.Refund byHand = provider.make(null, 3_000);
         byHand.status = Status.PENDING;
-        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_UNDECIDED);
-        books.lookUpDue();
-        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_UNDECIDED);
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_RESERVED);
+        books.lookupDue();
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_RESERVED);
 
         byHand.status = Status.FAILED;
         webhook(byHand);
-        books.lookUpDue();
+        books.lookupDue();
 
         assertThat(work(job(askForAll("all", null)))).isEqualTo("succeeded");
         assertThat(paid()).containsExactly(0L, 10_000L);
@@ -103,7 +103,7 @@ class AllThatIsLeftTest extends PaymentWithAPast {
     }
 
     @Test
-    void a_second_request_for_all_stays_refused_when_the_first_comes_back() {
+    void a_second_request_for_all_stays_rejected_when_the_first_comes_back() {
         register();
         long first = job(askForAll("first", 10_000L));
         assertThat(askForAll("second", 10_000L)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);
@@ -112,7 +112,7 @@ class AllThatIsLeftTest extends PaymentWithAPast {
 
         provider.refunds.getFirst().status = Status.FAILED;
         webhook(provider.refunds.getFirst());
-        books.lookUpDue();
+        books.lookupDue();
 
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
         assertThat(askForAll("second", 10_000L)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);

@@ -30,13 +30,13 @@ class ChangingDisputesTest extends ReadablePayment {
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, start.plusSeconds(1)));
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
 
         Money less = new Money(2_000, "EUR");
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, less, start.plusSeconds(2)));
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(2_000);
     }
 
     @Test
@@ -45,12 +45,12 @@ class ChangingDisputesTest extends ReadablePayment {
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second));
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
 
         disputes = List.of(new Dispute("dp", payment, Dispute.Status.WON, THIRTY, second.plusSeconds(5)));
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
     }
 
     @Test
@@ -90,13 +90,13 @@ class ChangingDisputesTest extends ReadablePayment {
         disputes = List.of(dispute(Dispute.Status.WON));
         hint(0);
         books.lookUp();
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
 
         disputes = List.of(dispute(Dispute.Status.LOST));
         report(Dispute.Status.LOST, 1);
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
@@ -111,7 +111,7 @@ class ChangingDisputesTest extends ReadablePayment {
         disputes = List.of(dispute(Dispute.Status.LOST));
         readsAfter(7);
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
         assertThat(books.balance().disputed()).isFalse();
     }
 
@@ -123,7 +123,7 @@ class ChangingDisputesTest extends ReadablePayment {
         disputes = List.of(dispute(Dispute.Status.LOST));
         readsAfter(7);
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
@@ -134,7 +134,7 @@ class ChangingDisputesTest extends ReadablePayment {
         books.aDayPasses();
         books.lookUp();
 
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 
     @Test
@@ -145,7 +145,7 @@ class ChangingDisputesTest extends ReadablePayment {
         hint(0);
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
     }
 
     @Test
@@ -197,7 +197,7 @@ class ChangingDisputesTest extends ReadablePayment {
         report(Dispute.Status.WON, 1);
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
@@ -212,7 +212,7 @@ class ChangingDisputesTest extends ReadablePayment {
         books.show(dispute(Dispute.Status.WON));
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
@@ -235,7 +235,7 @@ class ChangingDisputesTest extends ReadablePayment {
         books.inbox.store(books.source(), grown);
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(5_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(5_000);
     }
 
     @Test
@@ -272,7 +272,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
         loseOnOtherPayment();
 
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
         assertThatAReadFindsItsOwnLoss();
     }
 
@@ -282,14 +282,14 @@ class ChangingDisputesTest extends ReadablePayment {
 
         chargeBack();
 
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
         assertThatAReadFindsItsOwnLoss();
     }
 
     private void assertThatAReadFindsItsOwnLoss() {
         disputes = List.of(new Dispute("own", List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         books.lookUp();
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     private void chargeBack() {
@@ -369,6 +369,6 @@ class ChangingDisputesTest extends ReadablePayment {
         books.aDayPasses();
         books.lookUp();
 
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 }

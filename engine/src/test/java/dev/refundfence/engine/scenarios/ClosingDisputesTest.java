@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.ReportSource;
@@ -40,7 +40,7 @@ class ClosingDisputesTest extends ReadablePayment {
 
     @Test
     void a_win_needs_two_operators_and_lifts_the_hold() {
-        var proposed = (ResolutionAnswer.AwaitingApproval)
+        var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
@@ -103,29 +103,29 @@ class ClosingDisputesTest extends ReadablePayment {
         "3000, WON,  1, false, 0"
     })
     void a_report_that_operators_did_not_see_beats_their_decision(
-            Long lostMinor, Dispute.Status status, int day, boolean disputed, long outsideMinor) {
+            Long lostMinor, Dispute.Status status, int day, boolean disputed, long externalMinor) {
         store.decide(closing("dp", lostMinor));
 
         report(status, day);
 
         assertThat(books.balance().disputed()).isEqualTo(disputed);
-        assertThat(books.balance().outsideMinor()).isEqualTo(outsideMinor);
+        assertThat(books.balance().externalMinor()).isEqualTo(externalMinor);
     }
 
     @Test
     void a_report_between_proposal_and_approval_voids_the_proposal() {
-        var proposed = (ResolutionAnswer.AwaitingApproval)
+        var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         report(Dispute.Status.OPEN, 1);
 
-        assertThat(store.approve(proposed.id(), "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(store.approve(proposed.id(), "bob")).isInstanceOf(ResolutionResult.Rejected.class);
     }
 
     @Test
     void only_an_open_dispute_can_be_closed_and_the_callers_mark_stays() {
         store.disputes.setDisputed(SHOP, provider.name, true);
         assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
-                .isInstanceOf(ResolutionAnswer.Refused.class);
+                .isInstanceOf(ResolutionResult.Rejected.class);
 
         store.decide(closing("dp", null));
 

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
 import static dev.refundfence.engine.StoreFixture.SHOP;
-import static dev.refundfence.refund.RefusalCode.PAYMENT_CONFLICT;
+import static dev.refundfence.refund.RejectionCode.PAYMENT_CONFLICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
@@ -9,16 +9,16 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.provider.Response;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +34,7 @@ class CorrectionTest extends PaymentWithAPast {
 
     private final String wrongId = key("wrong");
 
-    private RegisterAnswer correct(long minor) {
+    private RegistrationResult correct(long minor) {
         return registrations.correct(payment(id, euros(minor)));
     }
 
@@ -48,29 +48,29 @@ class CorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void the_provider_is_asked_for_a_further_capture_before_a_refund_is_refused() {
+    void the_provider_is_asked_for_a_further_capture_before_a_refund_is_rejected() {
         registrations.register(payment(id, euros(4_000)));
 
         assertThat(work(accepted("second-parcel", 6_000))).isEqualTo("succeeded");
     }
 
     @Test
-    void a_refund_is_not_refused_for_good_while_the_provider_cannot_be_asked() {
+    void a_refund_is_not_rejected_for_good_while_the_provider_cannot_be_asked() {
         registrations.register(payment(id, euros(4_000)));
         isDown = true;
-        assertThat(ask("second-parcel", 6_000)).isInstanceOf(AcceptAnswer.Refused.class);
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(IntakeResult.Rejected.class);
         isDown = false;
 
-        assertThat(ask("second-parcel", 6_000)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @Test
     void a_registration_does_not_change_the_currency_or_the_id() {
         register();
 
-        assertRefusedWhole(
+        assertRejectedWhole(
                 () -> registrations.register(payment(id, new Money(20_000, "USD"))), PAYMENT_CONFLICT, "correction");
-        assertRefusedWhole(
+        assertRejectedWhole(
                 () -> registrations.register(payment(wrongId, euros(20_000))), PAYMENT_CONFLICT, "correction");
     }
 
@@ -128,14 +128,14 @@ class CorrectionTest extends PaymentWithAPast {
     }
 
     /** The provider takes 30.00 for the wrong id, and then fails that refund. */
-    private DashboardProvider.Refund refusedLater() {
+    private DashboardProvider.Refund rejectedLater() {
         registrations.register(payment(wrongId, euros(10_000)));
-        long job = accepted("refused", 3_000);
+        long job = accepted("rejected", 3_000);
         String providerKey = store.rows.job(job).getProviderKey();
         duringSend = () -> provider.make(providerKey, 3_000).status = ReportedRefund.Status.PENDING;
         books.turn(job);
         duringSend = () -> {};
-        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
+        assertRejectedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
         DashboardProvider.Refund refund = provider.withKey(providerKey);
         refund.status = ReportedRefund.Status.FAILED;
         reportForWrongId(refund);
@@ -152,17 +152,17 @@ class CorrectionTest extends PaymentWithAPast {
                         refund.id + refund.status,
                         new ProviderEvent.RefundRef(refund.key, refund.id),
                         send -> reported.outcome(),
-                        new Reply(refund.status.name(), euros(refund.minor), "{}"),
+                        new Response(refund.status.name(), euros(refund.minor), "{}"),
                         reported));
     }
 
     @Test
-    void the_id_can_change_when_the_provider_has_refused_every_send_but_the_currency_cannot() {
-        refusedLater();
+    void the_id_can_change_when_the_provider_has_rejected_every_send_but_the_currency_cannot() {
+        rejectedLater();
 
-        assertRefusedWhole(
+        assertRejectedWhole(
                 () -> registrations.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "old currency");
-        assertThat(correct(10_000)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(correct(10_000)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         assertThat(work(accepted("again", 3_000))).isEqualTo("succeeded");
         assertThat(paid()).containsExactly(0L, 3_000L);
         assertThat(books.cases()).isEmpty();
@@ -170,11 +170,11 @@ class CorrectionTest extends PaymentWithAPast {
 
     @Test
     void a_late_payout_under_the_old_id_opens_a_case_and_stops_the_replacement() {
-        DashboardProvider.Refund refused = refusedLater();
+        DashboardProvider.Refund rejected = rejectedLater();
         correct(10_000);
         long again = accepted("again", 3_000);
 
-        reportForWrongId(new DashboardProvider.Refund(refused.id + "-late", refused.key, 3_000));
+        reportForWrongId(new DashboardProvider.Refund(rejected.id + "-late", rejected.key, 3_000));
 
         assertThat(books.cases()).containsExactly("succeeded_after_failed");
         assertThat(work(again)).isEqualTo("manual_review");
@@ -184,13 +184,13 @@ class CorrectionTest extends PaymentWithAPast {
     @Test
     void a_late_success_of_the_failed_refund_itself_stops_the_replacement() {
         isReadable = false;
-        DashboardProvider.Refund refused = refusedLater();
+        DashboardProvider.Refund rejected = rejectedLater();
         correct(10_000);
         long again = accepted("again", 3_000);
 
-        refused.status = ReportedRefund.Status.SUCCEEDED;
-        refused.madeBy = Instant.now().plusSeconds(3_600);
-        reportForWrongId(refused);
+        rejected.status = ReportedRefund.Status.SUCCEEDED;
+        rejected.madeBy = Instant.now().plusSeconds(3_600);
+        reportForWrongId(rejected);
 
         assertThat(work(again)).isNotEqualTo("succeeded");
         assertThat(sentTo).containsExactly(wrongId);
@@ -201,7 +201,7 @@ class CorrectionTest extends PaymentWithAPast {
         registrations.register(payment(wrongId, euros(10_000)));
         work(accepted("sent", 3_000));
 
-        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
+        assertRejectedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
     }
 
     @Test
@@ -209,7 +209,7 @@ class CorrectionTest extends PaymentWithAPast {
         isReadable = false;
         registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
 
-        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "earlier refunds");
+        assertRejectedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "earlier refunds");
     }
 
     @Test
@@ -220,11 +220,11 @@ class CorrectionTest extends PaymentWithAPast {
         work(job);
         register(new EarlierRefund(3_000, null, old.id, key("old")));
 
-        RegisterAnswer answer = registrations.correct(payment(key("second-capture"), euros(10_000)));
+        RegistrationResult answer = registrations.correct(payment(key("second-capture"), euros(10_000)));
 
         work(job);
         assertThat(provider.refunds).containsExactly(old);
-        assertThat(answer).isInstanceOf(RegisterAnswer.Refused.class);
+        assertThat(answer).isInstanceOf(RegistrationResult.Rejected.class);
     }
 
     @Test
@@ -245,7 +245,7 @@ class CorrectionTest extends PaymentWithAPast {
         register();
         accepted("open", 3_000);
 
-        assertRefusedWhole(
+        assertRejectedWhole(
                 () -> registrations.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "open refund");
     }
 
@@ -254,8 +254,8 @@ class CorrectionTest extends PaymentWithAPast {
         register();
         work(accepted("sent", 3_000));
 
-        assertRefusedWhole(() -> correct(2_999), RefusalCode.AMOUNT_INVALID, "1 too low");
-        assertThat(correct(3_000)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertRejectedWhole(() -> correct(2_999), RejectionCode.AMOUNT_INVALID, "1 too low");
+        assertThat(correct(3_000)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
     }
 
     @Test
@@ -276,7 +276,7 @@ class CorrectionTest extends PaymentWithAPast {
         var stranger = new Caller("stranger");
         registrations.register(new ValidPaymentRequest(stranger, id, at(wrongId), euros(10_000)));
 
-        assertRefusedWhole(
+        assertRejectedWhole(
                 () -> registrations.correct(new ValidPaymentRequest(stranger, id, at(charge), euros(99_999))),
                 PAYMENT_CONFLICT,
                 "another caller");
@@ -284,7 +284,7 @@ class CorrectionTest extends PaymentWithAPast {
 
     @Test
     void only_a_registered_payment_can_be_corrected() {
-        assertRefusedWhole(() -> correct(10_000), RefusalCode.PAYMENT_UNKNOWN, "register it first");
+        assertRejectedWhole(() -> correct(10_000), RejectionCode.PAYMENT_UNKNOWN, "register it first");
         assertThat(store.payments.find(SHOP, id)).isEmpty();
     }
 
@@ -293,9 +293,9 @@ class CorrectionTest extends PaymentWithAPast {
         String wrong = key("wrong");
         registrations.register(payment(wrong, euros(10_000)));
         assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))
-                .isInstanceOf(AcceptAnswer.Accepted.class);
+                .isInstanceOf(IntakeResult.Accepted.class);
 
-        assertRefusedWhole(
-                () -> correct(10_000), RefusalCode.PAYMENT_CONFLICT, "was asked for by the old provider_payment_id");
+        assertRejectedWhole(
+                () -> correct(10_000), RejectionCode.PAYMENT_CONFLICT, "was asked for by the old provider_payment_id");
     }
 }

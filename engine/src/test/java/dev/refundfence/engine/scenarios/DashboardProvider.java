@@ -10,9 +10,9 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundListSearch;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +92,7 @@ public class DashboardProvider implements ProviderGateway {
                 id,
                 new ProviderEvent.RefundRef(form == Form.FULL ? refund.key : null, refund.id),
                 send -> reported.outcome(),
-                new Reply(status.name(), amount, "{}"),
+                new Response(status.name(), amount, "{}"),
                 reported);
     }
 
@@ -114,13 +114,13 @@ public class DashboardProvider implements ProviderGateway {
     @Override
     public ProviderResult send(SendRequest send) {
         String key = send.providerKey().value();
-        return reply(withKey(key) == null ? make(key, send.amount().minor()) : withKey(key));
+        return response(withKey(key) == null ? make(key, send.amount().minor()) : withKey(key));
     }
 
     @Override
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
         if (way == LookupWay.PROVIDER_ID) {
-            return reply(withId(send.providerRefundId()));
+            return response(withId(send.providerRefundId()));
         }
         List<RefundListSearch.ListedRefund> listed = refunds.stream()
                 .map(refund -> new RefundListSearch.ListedRefund(
@@ -128,7 +128,7 @@ public class DashboardProvider implements ProviderGateway {
                         refund.key,
                         new Money(refund.minor, "EUR"),
                         null,
-                        reply(refund).outcome(),
+                        response(refund).outcome(),
                         null,
                         event(refund.id, refund, refund.status, Form.FULL)))
                 .toList();
@@ -136,7 +136,7 @@ public class DashboardProvider implements ProviderGateway {
                 send,
                 1,
                 cursor -> new HttpResult.Replied(200, Map.of(), ""),
-                body -> new RefundListSearch.Page(new Reply("listed", null, "{}"), listed, true, Optional.empty()),
+                body -> new RefundListSearch.Page(new Response("listed", null, "{}"), listed, true, Optional.empty()),
                 error -> silence());
     }
 
@@ -151,8 +151,8 @@ public class DashboardProvider implements ProviderGateway {
         return new ProviderResult(new ProviderOutcome.Unknown("timeout"), null);
     }
 
-    private ProviderResult reply(Refund refund) {
+    private ProviderResult response(Refund refund) {
         ProviderEvent event = event(refund, Form.FULL);
-        return new ProviderResult(event.refund().outcome(), event.reply());
+        return new ProviderResult(event.refund().outcome(), event.response());
     }
 }

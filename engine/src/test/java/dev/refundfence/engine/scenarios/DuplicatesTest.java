@@ -6,13 +6,13 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
@@ -109,7 +109,7 @@ class DuplicatesTest extends ReadablePayment {
     @Test
     void retry_after_a_failure_and_a_dashboard_refund_needs_review() {
         failed();
-        refusal = null;
+        rejection = null;
         refundInDashboard();
 
         assertPossibleDuplicate(books.accept(3_000));
@@ -205,11 +205,11 @@ class DuplicatesTest extends ReadablePayment {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
 
-        ResolutionAnswer result = books.resolutions.propose(
+        ResolutionResult result = books.resolutions.propose(
                 store.proposal(job, Resolution.ALREADY_PAID, Details.NONE), Resolutions.DecisionMode.SINGLE);
         books.lookUp();
 
-        assertThat(result).isInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(result).isInstanceOf(ResolutionResult.Rejected.class);
         assertThat(books.entries()).containsExactly("reversed 0");
     }
 
@@ -220,7 +220,7 @@ class DuplicatesTest extends ReadablePayment {
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
 
-        var proposed = (ResolutionAnswer.AwaitingApproval)
+        var proposed = (ResolutionResult.AwaitingApproval)
                 books.resolutions.propose(store.proposal(job, Resolution.BOTH_OWED, Details.NONE), mode);
         books.resolutions.approve(proposed.id(), "send 30.00 EUR", "bob", mode);
 
@@ -258,7 +258,7 @@ class DuplicatesTest extends ReadablePayment {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
-        var proposed = (ResolutionAnswer.AwaitingApproval) books.resolutions.propose(
+        var proposed = (ResolutionResult.AwaitingApproval) books.resolutions.propose(
                 store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE), Resolutions.DecisionMode.SINGLE);
         failDashboardRefund();
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -306,7 +306,7 @@ class DuplicatesTest extends ReadablePayment {
     @Test
     void dashboard_refund_after_the_desks_replacement_opens_a_case() {
         failed();
-        refusal = null;
+        rejection = null;
         assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");
 
         refundInDashboard();
@@ -319,7 +319,7 @@ class DuplicatesTest extends ReadablePayment {
         ValidRefundRequest plain = StoreFixture.request(provider.name, minor);
         var request = new ValidRefundRequest(
                 plain.key(), plain.paymentId(), plain.amount(), plain.extras(), null, false, seenRefundableMinor);
-        var accepted = (AcceptAnswer.Accepted) store.acceptances.accept(request, requester);
+        var accepted = (IntakeResult.Accepted) store.acceptances.accept(request, requester);
         if (requester instanceof Requester.Operator) {
             var approver = new Approver(store.transactions);
             assertThat(approver.approve(approver.look(request.key()), "bob")).isEqualTo("applied");
@@ -350,7 +350,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     private void apply(long job, Resolution resolution) {
-        assertThat(books.resolve(job, resolution, Details.NONE)).isInstanceOf(ResolutionAnswer.Applied.class);
+        assertThat(books.resolve(job, resolution, Details.NONE)).isInstanceOf(ResolutionResult.Applied.class);
     }
 
     private List<Long> paid() {

@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
@@ -32,7 +32,7 @@ class HalfAnswersTest extends ReadablePayment {
     void a_read_that_saw_a_lower_total_and_broke_off_is_made_again() {
         long paid = books.accept(3_000);
         assertThat(turn(paid)).isEqualTo("succeeded");
-        answer = new PaymentRead.NoAnswer(
+        answer = new PaymentRead.NoResponse(
                 new ProviderOutcome.NotSent("no list"), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));
         turn(books.accept(1_000));
 
@@ -55,7 +55,7 @@ class HalfAnswersTest extends ReadablePayment {
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.UNEXPLAINED);
         turn(books.accept(1_000));
 
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
     }
 
     @Test
@@ -67,20 +67,20 @@ class HalfAnswersTest extends ReadablePayment {
         books.inbox.storeDisputeFromPaymentRead(
                 StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST), Duration.ofHours(1));
 
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
         disputes = List.of(dispute(Dispute.Status.WON));
         books.lookUp();
         assertThat(turn(job)).isEqualTo("succeeded");
     }
 
     @Test
-    void a_success_that_answers_a_resend_is_looked_up_because_it_may_be_a_stored_reply() {
-        refusal = new ProviderOutcome.Unknown("timed out");
+    void a_success_that_answers_a_resend_is_looked_up_because_it_may_be_a_stored_response() {
+        rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
         store.rows.sendsWereBegun(job, "2 HOUR");
         turn(job);
-        refusal = null;
+        rejection = null;
         assertThat(turn(job)).isEqualTo("succeeded");
         provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
 
@@ -125,7 +125,7 @@ class HalfAnswersTest extends ReadablePayment {
 
     @Test
     void a_refund_that_operators_booked_has_not_arrived_until_the_provider_says_so() {
-        refusal = new ProviderOutcome.Unknown("timed out");
+        rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
         store.rows.sendsWereBegun(job, "2 HOUR");
@@ -134,7 +134,7 @@ class HalfAnswersTest extends ReadablePayment {
         var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         unanswered = ours.id;
         assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(ours.id, null)))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
         unlisted = 1;
         books.tell(provider.event(provider.make(null, 2_900), DashboardProvider.Form.FULL));
         books.lookUp();
@@ -148,7 +148,7 @@ class HalfAnswersTest extends ReadablePayment {
 
     @Test
     void an_id_that_operators_booked_is_a_case_if_it_is_probably_no_refund() {
-        refusal = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
+        rejection = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
         restOf = provider.name;
@@ -156,7 +156,7 @@ class HalfAnswersTest extends ReadablePayment {
 
         books.lookUp();
 
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 
     @Test
@@ -170,7 +170,7 @@ class HalfAnswersTest extends ReadablePayment {
 
         books.lookUp();
 
-        assertThat(store.payments.find(StoreFixture.SHOP, late).orElseThrow().outsideMinor())
+        assertThat(store.payments.find(StoreFixture.SHOP, late).orElseThrow().externalMinor())
                 .isEqualTo(3_000);
     }
 
@@ -215,7 +215,7 @@ class HalfAnswersTest extends ReadablePayment {
             books.inbox.store(books.source(), lost);
         }
 
-        assertThat(books.balance().outsideMinor()).isZero();
+        assertThat(books.balance().externalMinor()).isZero();
     }
 
     @Test
@@ -243,6 +243,6 @@ class HalfAnswersTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
-        assertThat(books.cases()).isEqualTo(ofAnother ? List.of("hint_unproven") : List.of());
+        assertThat(books.cases()).isEqualTo(ofAnother ? List.of("report_unconfirmed") : List.of());
     }
 }

@@ -3,7 +3,7 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class HiddenChangesTest extends ReadablePayment {
     @Test
-    void a_slow_reply_of_success_does_not_hide_that_the_refund_is_pending_again() {
+    void a_slow_response_of_success_does_not_hide_that_the_refund_is_pending_again() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
         var refund = provider.refunds.getFirst();
         refund.status = Status.SUCCEEDED;
-        duringLookUp = () -> refund.status = Status.PENDING;
+        duringLookup = () -> refund.status = Status.PENDING;
 
         assertThat(turn(job)).isEqualTo("succeeded");
         books.lookUp();
@@ -52,24 +52,24 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void a_slow_look_up_that_says_pending_after_the_booking_causes_another() {
-        List<OutflowLookUps.Claim> slow = new ArrayList<>();
+    void a_slow_lookup_that_says_pending_after_the_booking_causes_another() {
+        List<OutflowLookups.Claim> slow = new ArrayList<>();
         duringSend = () -> {
             books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
             // The lookup would otherwise wait for the end of the sender's lease.
             store.rows.execute(
                     "UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE payment_id = '" + provider.name + "'");
-            store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE payment_id = '"
-                    + provider.name + "'");
+            store.rows.execute(
+                    "UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6) WHERE payment_id = '" + provider.name + "'");
             long due =
                     store.rows.dueOutflows(StoreFixture.LEDGER, provider.name).getFirst();
-            slow.add(books.lookUps.claim(due, provider.contract()).orElseThrow());
+            slow.add(books.lookups.claim(due, provider.contract()).orElseThrow());
         };
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
         var refund = provider.refunds.getFirst();
         refund.status = Status.PENDING;
 
-        books.lookUps.storeFoundRefund(slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL));
+        books.lookups.storeFoundRefund(slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL));
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
@@ -104,7 +104,7 @@ class HiddenChangesTest extends ReadablePayment {
         provider.refunds.getFirst().status = Status.FAILED;
         hint(0);
         PaymentRead answered = answer;
-        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
         unlisted = 1;
         books.aDayPasses();
         books.lookUp();
@@ -135,7 +135,7 @@ class HiddenChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"PENDING", "FAILED"})
-    void a_send_waits_for_the_look_up_of_a_success_that_may_have_come_back(ReportedRefund.Status reported) {
+    void a_send_waits_for_the_lookup_of_a_success_that_may_have_come_back(ReportedRefund.Status reported) {
         turn(books.accept(3_000));
         var first = provider.refunds.getFirst();
         books.tell(provider.event("late", first, reported, DashboardProvider.Form.FULL));

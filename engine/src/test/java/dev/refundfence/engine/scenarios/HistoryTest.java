@@ -1,21 +1,21 @@
 package dev.refundfence.engine.scenarios;
 
 import static dev.refundfence.engine.StoreFixture.SHOP;
-import static dev.refundfence.refund.RefusalCode.HISTORY_INVALID;
+import static dev.refundfence.refund.RejectionCode.HISTORY_INVALID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Together;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.scenarios.DashboardProvider.Refund;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Instant;
 import java.util.Collections;
@@ -42,7 +42,7 @@ class HistoryTest extends PaymentWithAPast {
         register(whole);
 
         assertIsAnsweredAsPaid(ask("old", 3_000));
-        assertThat(ask("old", 2_500)).isInstanceOf(AcceptAnswer.Conflict.class);
+        assertThat(ask("old", 2_500)).isInstanceOf(IntakeResult.Conflict.class);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
 
@@ -51,10 +51,10 @@ class HistoryTest extends PaymentWithAPast {
         assertIsAnsweredAsPaid(ask("old", 3_000, payment(charge, null, whole)));
     }
 
-    private static void assertIsAnsweredAsPaid(AcceptAnswer answer) {
+    private static void assertIsAnsweredAsPaid(IntakeResult answer) {
         assertThat(answer)
                 .isInstanceOfSatisfying(
-                        AcceptAnswer.AlreadyAccepted.class,
+                        IntakeResult.AlreadyAccepted.class,
                         repeat -> assertThat(repeat.refund().state()).isEqualTo(RefundState.SUCCEEDED));
     }
 
@@ -74,7 +74,7 @@ class HistoryTest extends PaymentWithAPast {
         register(whole);
         webhook(old);
 
-        assertThat(register(whole)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(register(whole)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
 
@@ -256,43 +256,43 @@ class HistoryTest extends PaymentWithAPast {
         old.status = ReportedRefund.Status.FAILED;
         webhook(old);
 
-        assertThat(register(whole)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(register(whole)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
     }
 
     @Test
-    void a_history_above_the_capture_is_refused() {
+    void a_history_above_the_capture_is_rejected() {
         isReadable = false;
 
         assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null));
     }
 
     @Test
-    void a_refund_that_the_provider_does_not_list_is_refused() {
+    void a_refund_that_the_provider_does_not_list_is_rejected() {
         assertIsInvalid("[1]: the provider lists no such", whole, new EarlierRefund(500, null, null, null));
     }
 
     @Test
-    void another_amount_than_the_providers_is_refused() {
+    void another_amount_than_the_providers_is_rejected() {
         assertIsInvalid("[0].amount_minor", new EarlierRefund(2_500, null, old.id, null));
     }
 
     @Test
-    void a_refund_that_has_failed_is_refused() {
+    void a_refund_that_has_failed_is_rejected() {
         old.status = ReportedRefund.Status.FAILED;
 
         assertIsInvalid("has paid nothing", whole);
     }
 
     @Test
-    void a_date_in_the_future_is_refused() {
+    void a_date_in_the_future_is_rejected() {
         var future = Instant.parse("2999-01-01T00:00:00Z");
 
         assertIsInvalid("[0].refunded_at", new EarlierRefund(3_000, future, old.id, null));
     }
 
     @Test
-    void another_payments_refund_or_key_is_refused() {
+    void another_payments_refund_or_key_is_rejected() {
         isReadable = false;
         registrations.register(
                 new ValidPaymentRequest(SHOP, key("other"), at(key("other")), euros(10_000), List.of(whole)));
@@ -311,21 +311,21 @@ class HistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void a_refused_history_does_not_raise_the_capture_that_came_with_it() {
+    void a_rejected_history_does_not_raise_the_capture_that_came_with_it() {
         registrations.register(payment(id, euros(4_000)));
 
         assertIsInvalid("lists no such", new EarlierRefund(500, null, null, null));
     }
 
     private void assertIsInvalid(String message, EarlierRefund... history) {
-        assertRefusedWhole(() -> register(history), HISTORY_INVALID, message);
+        assertRejectedWhole(() -> register(history), HISTORY_INVALID, message);
     }
 
     @Test
     void nothing_is_stored_while_the_provider_cannot_confirm_the_history() {
         isDown = true;
 
-        assertRefusedWhole(() -> register(whole), RefusalCode.PROVIDER_UNAVAILABLE, "repeat the same request");
+        assertRejectedWhole(() -> register(whole), RejectionCode.PROVIDER_UNAVAILABLE, "repeat the same request");
     }
 
     @Test
@@ -333,13 +333,13 @@ class HistoryTest extends PaymentWithAPast {
         register();
         var theirs = new ValidPaymentRequest(new Caller("stranger"), charge, at(charge), euros(99_999), List.of(whole));
 
-        assertRefusedWhole(() -> registrations.register(theirs), RefusalCode.PAYMENT_CONFLICT, "another caller");
-        assertRefusedWhole(
+        assertRejectedWhole(() -> registrations.register(theirs), RejectionCode.PAYMENT_CONFLICT, "another caller");
+        assertRejectedWhole(
                 () -> registrations.findOrRegister(theirs, new OperationKey("theirs")),
-                RefusalCode.PAYMENT_CONFLICT,
+                RejectionCode.PAYMENT_CONFLICT,
                 "another caller");
         assertThat(ask("theirs", 100, new ValidPaymentRequest(theirs.caller(), charge, at(charge), null)))
-                .isInstanceOf(AcceptAnswer.Refused.class);
+                .isInstanceOf(IntakeResult.Rejected.class);
     }
 
     @Test
@@ -347,7 +347,7 @@ class HistoryTest extends PaymentWithAPast {
         register(whole);
 
         assertThat(ask("by-charge", 2_500, new ValidPaymentRequest(SHOP, charge, at(charge), null)))
-                .isInstanceOf(AcceptAnswer.Accepted.class);
+                .isInstanceOf(IntakeResult.Accepted.class);
         assertThat(books.balance().refundableMinor()).isEqualTo(4_500);
     }
 
@@ -355,24 +355,24 @@ class HistoryTest extends PaymentWithAPast {
     void racing_registrations_count_a_refund_without_id_and_key_once() {
         isReadable = false;
 
-        List<RegisterAnswer> answers =
+        List<RegistrationResult> answers =
                 Together.run(Collections.nCopies(4, () -> register(new EarlierRefund(3_000, null, null, null))));
 
         assertThat(answers)
-                .filteredOn(RegisterAnswer.Registered.class::isInstance)
+                .filteredOn(RegistrationResult.Registered.class::isInstance)
                 .hasSize(1);
         assertThat(answers)
-                .filteredOn(RegisterAnswer.AlreadyRegistered.class::isInstance)
+                .filteredOn(RegistrationResult.AlreadyRegistered.class::isInstance)
                 .hasSize(3);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
 
     @Test
-    void a_registration_that_another_caller_overtakes_is_refused() {
+    void a_registration_that_another_caller_overtakes_is_rejected() {
         var stranger = new Caller("stranger");
         duringRead = () -> registrations.register(new ValidPaymentRequest(stranger, id, at(id), euros(10_000)));
 
-        assertThat(register(whole)).isInstanceOf(RegisterAnswer.Refused.class);
+        assertThat(register(whole)).isInstanceOf(RegistrationResult.Rejected.class);
         assertThat(store.payments.find(SHOP, id)).isEmpty();
         assertThat(store.payments.find(stranger, id).orElseThrow().refundableMinor())
                 .isEqualTo(10_000);
@@ -385,7 +385,7 @@ class HistoryTest extends PaymentWithAPast {
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, Instant.now(), null, key("new")));
 
         var carried = payment(id, euros(10_000), new EarlierRefund(3_000, LONG_AGO, null, key("old")));
-        assertThat(ask("old", 3_000, carried)).isInstanceOf(AcceptAnswer.Refused.class);
+        assertThat(ask("old", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
         registrations.register(carried);
         assertIsAnsweredAsPaid(ask("old", 3_000, carried));
     }
@@ -400,7 +400,7 @@ class HistoryTest extends PaymentWithAPast {
         assertIsInvalid("nothing shows", row);
 
         assertThat(work(job)).isEqualTo("succeeded");
-        assertThat(register(row)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(register(row)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
     }
 
     @ParameterizedTest
@@ -453,7 +453,7 @@ class HistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void transfers_above_the_capture_are_refused() {
+    void transfers_above_the_capture_are_rejected() {
         assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null, true));
     }
 
@@ -461,7 +461,7 @@ class HistoryTest extends PaymentWithAPast {
     void an_equal_refund_at_the_provider_does_not_pay_a_request_that_lists_itself() {
         var carried = payment(id, euros(10_000), new EarlierRefund(3_000, null, null, key("new")));
 
-        assertThat(ask("new", 3_000, carried)).isInstanceOf(AcceptAnswer.Refused.class);
+        assertThat(ask("new", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
     }
 
     @Test

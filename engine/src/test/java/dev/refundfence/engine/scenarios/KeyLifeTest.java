@@ -1,6 +1,6 @@
 package dev.refundfence.engine.scenarios;
 
-import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
+import static dev.refundfence.refund.ClaimResult.Result.PAUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
@@ -9,9 +9,9 @@ import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.calls.Worker;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -49,7 +49,7 @@ class KeyLifeTest {
         Fence late = claimed(job, NextAction.SEND);
         assertThat(worker.sendAndWrite(late).refund().reason())
                 .isEqualTo("outcome unknown: the provider may have forgotten the key");
-        isReviewedAfterItsLookUps(job);
+        isReviewedAfterItsLookups(job);
     }
 
     @Test
@@ -64,7 +64,7 @@ class KeyLifeTest {
         }
         Fence late = claimed(job, NextAction.SEND);
         worker.sendAndWrite(late);
-        isReviewedAfterItsLookUps(job);
+        isReviewedAfterItsLookups(job);
     }
 
     @Test
@@ -77,10 +77,10 @@ class KeyLifeTest {
         assertThat(sends()).isEqualTo(2);
     }
 
-    /** Its reply was lost, two look-ups did not find it, and the contract says that it may be sent again. */
+    /** Its response was lost, two lookups did not find it, and the contract says that it may be sent again. */
     private long toBeSentAgain() {
         Fence first = store.held();
-        provider.losesNextReply();
+        provider.losesNextResponse();
         worker.sendAndWrite(first);
         assertThat(notFound(first.jobId()).nextAction()).isEqualTo(NextAction.RECONCILE);
         assertThat(notFound(first.jobId()).nextAction()).isEqualTo(NextAction.SEND);
@@ -90,18 +90,18 @@ class KeyLifeTest {
     private RefundStatus notFound(long job) {
         store.rows.goesBy(job, "1 MINUTE");
         Fence lookUp = claimed(job, NextAction.RECONCILE);
-        provider.answersNext(send -> new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
+        provider.answersNext(send -> new ProviderResult(new NotFound("by_key"), new Response("404", null, "{}")));
         return worker.lookUpAndWrite(lookUp).refund();
     }
 
     private Fence claimed(long job, NextAction action) {
         store.rows.isDue(job);
-        ClaimAnswer claimed = store.claim(job);
+        ClaimResult claimed = store.claim(job);
         assertThat(claimed.refund().nextAction()).isEqualTo(action);
         return claimed.fence();
     }
 
-    private void isReviewedAfterItsLookUps(long job) {
+    private void isReviewedAfterItsLookups(long job) {
         assertThat(notFound(job).state()).isEqualTo(RefundState.MANUAL_REVIEW);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.OUTCOME_UNKNOWN);
         assertThat(sends()).isEqualTo(1);

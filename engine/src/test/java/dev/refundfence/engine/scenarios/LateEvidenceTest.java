@@ -9,7 +9,7 @@ import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.calls.Worker;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -17,7 +17,7 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -86,7 +86,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void hint_of_a_return_that_look_ups_deny_changes_nothing_and_is_a_case_after_the_time_limit() {
+    void hint_of_a_return_that_lookups_deny_changes_nothing_and_is_a_case_after_the_time_limit() {
         send(success);
         store.evidenceArrived(job, failure, false);
         assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
@@ -95,7 +95,7 @@ class LateEvidenceTest {
         store.rows.hintsAge(payment, "25 HOUR");
 
         assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
-        assertThat(store.rows.openCases(payment)).containsExactly("hint_unproven");
+        assertThat(store.rows.openCases(payment)).containsExactly("report_unconfirmed");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
     }
 
@@ -103,8 +103,8 @@ class LateEvidenceTest {
     void second_success_that_was_reported_while_the_send_was_on_its_way_is_not_taken_for_an_echo() {
         succeedsWhileTelling(new Succeeded("second-" + job));
 
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
-        assertThat(store.rows.outflow("second-" + job).getNextLookUpAt()).isNotNull();
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
+        assertThat(store.rows.outflow("second-" + job).getNextLookupAt()).isNotNull();
     }
 
     @Test
@@ -115,7 +115,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void return_that_was_reported_before_a_look_up_which_does_not_know_it_yet_is_looked_up_once_more() {
+    void return_that_was_reported_before_a_lookup_which_does_not_know_it_yet_is_looked_up_once_more() {
         send(new Unknown("http_500"));
         store.evidenceArrived(job, failure, false);
 
@@ -131,45 +131,45 @@ class LateEvidenceTest {
         assertThat(lookUpOutflow(success)).isEqualTo("failed");
         assertThat(store.rows.openCases(payment)).containsExactly("succeeded_after_failed");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
     }
 
     private void send(ProviderOutcome answer) {
-        provider.answersNext(send -> reply(answer));
+        provider.answersNext(send -> response(answer));
         worker.sendAndWrite(first);
     }
 
     private void succeedsWhileTelling(ProviderOutcome hint) {
         provider.answersNext(send -> {
             store.evidenceArrived(job, hint, false);
-            return reply(success);
+            return response(success);
         });
         assertThat(worker.sendAndWrite(first).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 
-    /** Makes the look-up that is planned, and returns how its claim ended. */
+    /** Makes the lookup that is planned, and returns how its claim ended. */
     private String lookUp(ProviderOutcome answer) {
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
         store.rows.isDue(job);
-        provider.answersNext(send -> reply(answer));
+        provider.answersNext(send -> response(answer));
         Fence fence = store.claimed(job);
         worker.lookUpAndWrite(fence);
         return LowerCaseEnum.wordOrNull(store.rows.attempt(fence).getEndedAs());
     }
 
-    /** Makes the planned look-up of the refund's outflow, and returns the refund's state. */
+    /** Makes the planned lookup of the refund's outflow, and returns the refund's state. */
     private String lookUpOutflow(ProviderOutcome answer) {
-        assertThat(store.rows.outflow(success.providerRefundId()).getNextLookUpAt())
+        assertThat(store.rows.outflow(success.providerRefundId()).getNextLookupAt())
                 .isNotNull();
-        store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
-        provider.answersNext(send -> reply(answer));
-        var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
-        var calls = new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), provider.alone());
-        WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
+        store.rows.execute("UPDATE outflows SET next_lookup_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
+        provider.answersNext(send -> response(answer));
+        var lookups = new OutflowLookups(store.transactions, Duration.ofHours(1));
+        var calls = new OutflowCalls(lookups, new EvidenceInbox(store.transactions), provider.alone());
+        WithoutTemporal.lookupDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
         return store.rows.job(job).getState().word();
     }
 
-    private static ProviderResult reply(ProviderOutcome outcome) {
-        return new ProviderResult(outcome, new Reply("200", null, "{}"));
+    private static ProviderResult response(ProviderOutcome outcome) {
+        return new ProviderResult(outcome, new Response("200", null, "{}"));
     }
 }

@@ -7,7 +7,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
@@ -32,7 +32,7 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void a_failed_refund_that_is_paid_after_its_retry_is_paid_twice() {
         long first = failed();
-        refusal = null;
+        rejection = null;
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
 
         provider.make(store.rows.job(first).getProviderKey(), 3_000);
@@ -146,7 +146,7 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void a_second_return_frees_the_money_once_a_look_up_has_agreed_with_the_operators() {
+    void a_second_return_frees_the_money_once_a_lookup_has_agreed_with_the_operators() {
         confirmAfterReturn();
         provider.refunds.getFirst().status = Status.SUCCEEDED;
         books.lookUp();
@@ -168,7 +168,7 @@ class LateMoneyTest extends ReadablePayment {
                 provider.event(provider.refunds.getFirst(), form));
         books.lookUp();
         assertThat(books.entries()).containsExactly("confirmed 3000");
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
 
         confirm(OutflowKind.REFUND);
         books.lookUp();
@@ -183,7 +183,7 @@ class LateMoneyTest extends ReadablePayment {
         store.rows.hintsAge(provider.name, "2 HOUR");
         books.lookUp();
         assertThat(books.entries()).containsExactly("confirmed 3000");
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
 
         confirm(OutflowKind.REFUND);
         books.lookUp();
@@ -196,13 +196,13 @@ class LateMoneyTest extends ReadablePayment {
         confirmAfterReturn();
         var refund = provider.refunds.getFirst();
         var oldFailure = provider.event(refund, DashboardProvider.Form.FULL);
-        var stalled = books.lookUps
+        var stalled = books.lookups
                 .claim(store.rows.outflow(refund.id).getId(), provider.contract())
                 .orElseThrow();
         refund.status = Status.SUCCEEDED;
         books.lookUp();
 
-        books.lookUps.storeFoundRefund(stalled, oldFailure);
+        books.lookups.storeFoundRefund(stalled, oldFailure);
         books.tell(oldFailure);
         books.lookUp();
 
@@ -243,7 +243,7 @@ class LateMoneyTest extends ReadablePayment {
         books.aDayPasses();
         books.lookUp();
 
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 
     @Test
@@ -303,7 +303,7 @@ class LateMoneyTest extends ReadablePayment {
         long job = books.accept(3_000);
         PaymentRead whole = answer;
         // The list of a read that breaks off is only a hint.
-        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
+        answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("broke off"));
         turn(job);
         answer = whole;
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
@@ -330,6 +330,6 @@ class LateMoneyTest extends ReadablePayment {
         assertThat(turn(job)).isEqualTo("manual_review");
 
         assertThat(books.resolve(job, Resolution.ALREADY_PAID, Details.NONE))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
     }
 }

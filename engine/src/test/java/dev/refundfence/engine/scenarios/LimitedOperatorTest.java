@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -25,17 +25,19 @@ class LimitedOperatorTest extends PaymentWithAPast {
     }
 
     @Test
-    void a_look_up_by_the_providers_id_neither_shows_nor_changes_the_payment() {
+    void a_lookup_by_the_providers_id_neither_shows_nor_changes_the_payment() {
         register();
         var request = new ValidPaymentRequest(new Caller("outlet"), charge, at(charge), null);
         assertThat(registrations.lookUpAndRegister(request, "ann"))
-                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+                .isInstanceOf(RegistrationResult.AlreadyRegistered.class);
         captured += 1_000;
 
         VisibleCallers.limitTo(Set.of("outlet"));
 
-        assertRefusedWhole(
-                () -> registrations.lookUpAndRegister(request, "ann"), RefusalCode.PAYMENT_CONFLICT, "another caller");
+        assertRejectedWhole(
+                () -> registrations.lookUpAndRegister(request, "ann"),
+                RejectionCode.PAYMENT_CONFLICT,
+                "another caller");
     }
 
     @Test

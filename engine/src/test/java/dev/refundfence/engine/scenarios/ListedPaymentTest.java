@@ -6,22 +6,22 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A payment that cannot be read, but whose refunds can be listed. The provider refuses our refund of 30.00 EUR. */
+/** A payment that cannot be read, but whose refunds can be listed. The provider rejects our refund of 30.00 EUR. */
 @Tag("service")
 @Tag("slow")
 class ListedPaymentTest {
@@ -32,7 +32,8 @@ class ListedPaymentTest {
     private final DashboardProvider provider = new DashboardProvider("listed") {
         @Override
         public ProviderResult send(SendRequest send) {
-            return new ProviderResult(new Declined("refused"), new Reply("400", null, "{}", null, null, hint, null));
+            return new ProviderResult(
+                    new Declined("rejected"), new Response("400", null, "{}", null, null, hint, null));
         }
 
         @Override
@@ -48,10 +49,10 @@ class ListedPaymentTest {
     }
 
     @Test
-    void a_refusal_that_tells_of_other_money_is_followed_up_in_the_list() {
+    void a_rejection_that_tells_of_other_money_is_followed_up_in_the_list() {
         hint = new PaymentHint(List.of(), new Money(0, "EUR"));
         provider.make(null, 10_000);
-        refused();
+        rejected();
 
         books.lookUp();
 
@@ -61,7 +62,7 @@ class ListedPaymentTest {
 
     @Test
     void a_transfer_needs_the_list_and_is_stopped_by_a_refund_that_only_the_list_shows() {
-        long job = refused();
+        long job = rejected();
         provider.make(null, 2_000);
 
         silent = true;
@@ -87,14 +88,14 @@ class ListedPaymentTest {
                         full.id(),
                         new ProviderEvent.RefundRef(outside.id, null),
                         full.outcomeFor(),
-                        full.reply(),
+                        full.response(),
                         full.refund())));
         books.lookUp();
 
         assertThat(books.entries()).containsExactly("reversed 0");
     }
 
-    private long refused() {
+    private long rejected() {
         long job = books.accept(3_000);
         books.turn(job);
         store.rows.sendsWereBegun(job, "2 HOUR");
@@ -102,8 +103,8 @@ class ListedPaymentTest {
     }
 
     private Obstacle obstacleToTransfer(long job) {
-        ResolutionAnswer answer = books.resolutions.propose(
+        ResolutionResult answer = books.resolutions.propose(
                 store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
-        return answer instanceof ResolutionAnswer.Refused refused ? refused.obstacle() : null;
+        return answer instanceof ResolutionResult.Rejected rejected ? rejected.obstacle() : null;
     }
 }

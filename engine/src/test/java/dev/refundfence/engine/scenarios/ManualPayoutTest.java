@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
@@ -28,9 +28,9 @@ class ManualPayoutTest extends ReadablePayment {
     @Test
     void closes_the_refund_and_stops_the_shops_retry() {
         long job = failed();
-        refusal = null;
+        rejection = null;
 
-        var proposed = (ResolutionAnswer.AwaitingApproval) proposeTransfer(job);
+        var proposed = (ResolutionResult.AwaitingApproval) proposeTransfer(job);
         books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
@@ -44,13 +44,13 @@ class ManualPayoutTest extends ReadablePayment {
     @ValueSource(booleans = {true, false})
     void is_stopped_by_the_shops_retry(boolean isRetryPaid) {
         long job = failed();
-        refusal = null;
+        rejection = null;
         long retry = books.accept(3_000);
         if (isRetryPaid) {
             assertThat(turn(retry)).isEqualTo("succeeded");
         }
 
-        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
     }
 
     @Test
@@ -62,7 +62,7 @@ class ManualPayoutTest extends ReadablePayment {
         books.tell(provider.event(paid, DashboardProvider.Form.FULL));
         books.lookUp();
 
-        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 
     @Test
@@ -71,7 +71,7 @@ class ManualPayoutTest extends ReadablePayment {
         books.tell(provider.event(provider.make(null, 500), DashboardProvider.Form.FULL));
         books.lookUp();
 
-        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 
     @Test
@@ -79,35 +79,35 @@ class ManualPayoutTest extends ReadablePayment {
         long job = failed();
         provider.make(null, 2_000);
 
-        assertTransferIsRefused(job, Obstacle.REVIEW_CHANGED);
-        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        assertTransferIsRejected(job, Obstacle.REVIEW_CHANGED);
+        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
         assertThat(books.entries()).containsExactly("confirmed 2000");
     }
 
     @Test
     void is_checked_again_until_the_transfer_is_confirmed() {
         long job = failed();
-        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
 
         books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
-        assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
+        assertTransferIsRejected(job, Obstacle.PAYMENT_DISPUTED);
         books.inbox.store(books.source(), dispute(Dispute.Status.WON));
         refundInDashboard();
-        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
 
         confirm(OutflowKind.TRANSFER);
         assertThat(books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
     }
 
     @Test
     void approval_reads_the_payment_again() {
         long job = failed();
-        var proposed = (ResolutionAnswer.AwaitingApproval) proposeTransfer(job);
+        var proposed = (ResolutionResult.AwaitingApproval) proposeTransfer(job);
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
         assertThat(books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
-                .isInstanceOf(ResolutionAnswer.Refused.class);
+                .isInstanceOf(ResolutionResult.Rejected.class);
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("card_gone");
     }
 
@@ -116,12 +116,12 @@ class ManualPayoutTest extends ReadablePayment {
         long job = failed();
 
         for (PaymentRead useless : List.of(
-                new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy")),
+                new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy")),
                 new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED),
                 shown("USD", PaymentRead.RefundCoverage.EXPLAINED),
                 shown("EUR", PaymentRead.RefundCoverage.UNEXPLAINED))) {
             answer = useless;
-            assertTransferIsRefused(job, Obstacle.PAYMENT_UNREAD);
+            assertTransferIsRejected(job, Obstacle.PAYMENT_UNREAD);
         }
         assertThat(books.entries()).isEmpty();
     }
@@ -133,7 +133,7 @@ class ManualPayoutTest extends ReadablePayment {
         answer = new PaymentRead.Described(
                 new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.RefundCoverage.EXPLAINED);
 
-        assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
+        assertTransferIsRejected(job, Obstacle.PAYMENT_DISPUTED);
     }
 
     @Test
@@ -151,12 +151,12 @@ class ManualPayoutTest extends ReadablePayment {
     @Test
     void recorded_transfer_counts_before_its_payment_is_verified() {
         answer = new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
-        var proposed = (ResolutionAnswer.AwaitingApproval)
+        var proposed = (ResolutionResult.AwaitingApproval)
                 books.resolutions.propose(transferOf(3_000), Resolutions.DecisionMode.SINGLE);
         assertThat(lastQuery).isNull();
         books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
-        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
         books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
         assertThat(books.cases()).containsExactly("transfer_unapproved");

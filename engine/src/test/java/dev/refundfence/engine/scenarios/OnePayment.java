@@ -22,21 +22,21 @@ import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ final class OnePayment {
 
     final Transactions transactions;
     final EvidenceInbox inbox;
-    final OutflowLookUps lookUps;
+    final OutflowLookups lookups;
     final OutflowCalls outflowCalls;
     final Resolutions resolutions;
 
@@ -70,8 +70,8 @@ final class OnePayment {
                 new FencedCalls(transactions, any -> provider.contract(), any -> name, StoreFixture.BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new ClosingSteps(transactions, "worker-1", any -> provider.contract());
-        lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
-        outflowCalls = new OutflowCalls(lookUps, inbox, providers);
+        lookups = new OutflowLookups(transactions, Duration.ofHours(1));
+        outflowCalls = new OutflowCalls(lookups, inbox, providers);
         var reader = new PaymentReader(providers, inbox);
         resolutions = new Resolutions(
                 transactions,
@@ -88,9 +88,9 @@ final class OnePayment {
         return this;
     }
 
-    /** The refund's id; 0 if it was refused. */
+    /** The refund's id; 0 if it was rejected. */
     long accept(long minor) {
-        return store.acceptances.accept(StoreFixture.request(name, minor)) instanceof AcceptAnswer.Accepted accepted
+        return store.acceptances.accept(StoreFixture.request(name, minor)) instanceof IntakeResult.Accepted accepted
                 ? accepted.refund().jobId()
                 : 0;
     }
@@ -102,7 +102,7 @@ final class OnePayment {
 
     long askAsOperator(long minor, Runnable beforeApproval) {
         ValidRefundRequest request = StoreFixture.request(name, minor);
-        long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, new Requester.Operator("ann")))
+        long job = ((IntakeResult.Accepted) store.acceptances.accept(request, new Requester.Operator("ann")))
                 .refund()
                 .jobId();
         beforeApproval.run();
@@ -145,14 +145,14 @@ final class OnePayment {
     }
 
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
-    ClaimAnswer.Result turn(long job) {
+    ClaimResult.Result turn(long job) {
         return turn(job, () -> {});
     }
 
-    ClaimAnswer.Result turn(long job, Runnable beforeWrite) {
+    ClaimResult.Result turn(long job, Runnable beforeWrite) {
         RefundKey key = store.rows.key(job);
-        ClaimAnswer answer = claims.claim(key, UUID.randomUUID(), null);
-        if (answer.result() == ClaimAnswer.Result.NOT_DUE) {
+        ClaimResult answer = claims.claim(key, UUID.randomUUID(), null);
+        if (answer.result() == ClaimResult.Result.NOT_DUE) {
             store.rows.isDue(job);
             answer = claims.claim(key, UUID.randomUUID(), null);
         }
@@ -164,10 +164,10 @@ final class OnePayment {
         return answer.result();
     }
 
-    /** Skips the waits and leases of the outflows' look-ups and makes them. Returns whether any was planned. */
+    /** Skips the waits and leases of the outflows' lookups and makes them. Returns whether any was planned. */
     boolean lookUp() {
         int planned = transactions.write(sql -> sql.execute(
-                "UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND next_look_up_at IS NOT NULL",
+                "UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND next_lookup_at IS NOT NULL",
                 LEDGER,
                 name));
         // The poll of a dispute is left out: it is no answer to a report, and never ends.
@@ -178,18 +178,18 @@ final class OnePayment {
                 LEDGER,
                 name));
         if (planned > 0) {
-            lookUpDue();
+            lookupDue();
         }
         return planned > 0;
     }
 
-    /** Makes only the look-ups that are due. */
-    void lookUpDue() {
-        WithoutTemporal.lookUpDue(outflowCalls, transactions, LEDGER, name);
+    /** Makes only the lookups that are due. */
+    void lookupDue() {
+        WithoutTemporal.lookupDue(outflowCalls, transactions, LEDGER, name);
     }
 
     /** Two operators decide. */
-    ResolutionAnswer resolve(long job, Resolution resolution, Proposal.Details details) {
+    ResolutionResult resolve(long job, Resolution resolution, Proposal.Details details) {
         return store.decide(store.proposal(job, resolution, details));
     }
 
@@ -206,7 +206,7 @@ final class OnePayment {
 
     /** The state and the counted amount of each outflow that no refund accounts for, the newest first. */
     List<String> entries() {
-        return store.payments.outsideMoney(SHOP, name, 100).stream()
+        return store.payments.externalMoney(SHOP, name, 100).stream()
                 .map(entry -> entry.outflow().state().word() + " " + entry.countedMinor())
                 .toList();
     }

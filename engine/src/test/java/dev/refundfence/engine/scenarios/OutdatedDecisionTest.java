@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
@@ -45,18 +45,18 @@ class OutdatedDecisionTest extends ReadablePayment {
         if (listedBefore) {
             PaymentRead whole = answer;
             // The list of a read that breaks off is only a hint.
-            answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
+            answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("broke off"));
             turn(other);
             answer = whole;
         }
         putInReview(other);
         assertThat(books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(byHand.id, 4_000L)))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
 
         turn(books.accept(3_000));
 
         assertThat(provider.refunds).containsExactly(byHand);
-        assertThat(books.cases()).contains("booking_differs");
+        assertThat(books.cases()).contains("recorded_refund_mismatch");
     }
 
     @Test

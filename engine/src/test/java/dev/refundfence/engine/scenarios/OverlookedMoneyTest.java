@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentRead;
@@ -47,19 +47,19 @@ class OverlookedMoneyTest extends ReadablePayment {
     void a_total_that_operators_have_confirmed_is_read_until_the_provider_names_its_money() {
         hint(3_000);
         confirm(OutflowKind.UNEXPLAINED);
-        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
         books.lookUp();
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
 
         provider.make(null, 3_000).status = Status.FAILED;
         provider.make(null, 2_000);
         answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(2_000);
         assertThat(books.lookUp()).isFalse();
         assertThat(decide(Resolution.CONFIRM_OUTFLOW, OutflowKind.UNEXPLAINED))
-                .isInstanceOf(ResolutionAnswer.Refused.class);
+                .isInstanceOf(ResolutionResult.Rejected.class);
     }
 
     @Test
@@ -92,7 +92,7 @@ class OverlookedMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void a_look_up_that_gets_no_answer_holds_up_no_other() {
+    void a_lookup_that_gets_no_answer_holds_up_no_other() {
         for (int i = 0; i < 25; i++) {
             var refund = provider.make(null, 100);
             books.tell(provider.event(refund, DashboardProvider.Form.FULL));
@@ -100,7 +100,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         }
         unlisted = 25;
 
-        books.lookUpDue();
+        books.lookupDue();
 
         assertThat(books.entries()).filteredOn("confirmed 100"::equals).hasSize(24);
     }
@@ -111,7 +111,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         provider.make(null, 3_000);
 
         hint(0);
-        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
         books.lookUp();
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
@@ -133,7 +133,7 @@ class OverlookedMoneyTest extends ReadablePayment {
 
     @Test
     void loss_of_the_whole_payment_ends_a_declined_refund() {
-        refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
+        rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
         store.rows.sendsWereBegun(job, "2 HOUR");
@@ -230,7 +230,7 @@ class OverlookedMoneyTest extends ReadablePayment {
                                 Details.forConfirmSucceeded(provider.refunds.getFirst().id, null)),
                         Resolutions.DecisionMode.SINGLE))
                 .as("booking it again would change nothing")
-                .isInstanceOf(ResolutionAnswer.Refused.class);
+                .isInstanceOf(ResolutionResult.Rejected.class);
         refundInDashboard();
 
         change(provider.refunds.getFirst(), Status.SUCCEEDED);
@@ -239,7 +239,7 @@ class OverlookedMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void what_operators_have_confirmed_is_polled_after_a_proof_and_until_a_last_look_up_is_answered() {
+    void what_operators_have_confirmed_is_polled_after_a_proof_and_until_a_last_lookup_is_answered() {
         var refund = provider.make(null, 3_000);
         books.tell(provider.event(refund, DashboardProvider.Form.FULL));
         confirm(OutflowKind.REFUND);
@@ -278,7 +278,7 @@ class OverlookedMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void a_slow_reply_does_not_end_the_polling_of_a_refund_that_is_pending_again() {
+    void a_slow_response_does_not_end_the_polling_of_a_refund_that_is_pending_again() {
         long job = books.accept(3_000);
         duringSend = () -> change(provider.refunds.getFirst(), Status.PENDING);
         assertThat(turn(job)).isEqualTo("succeeded");
@@ -290,7 +290,7 @@ class OverlookedMoneyTest extends ReadablePayment {
 
     @Test
     void a_mistyped_id_is_found_out_after_an_outage_of_any_length() {
-        refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
+        rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         turn(job);
         unanswered = "mistyped";
@@ -301,7 +301,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         unanswered = null;
         books.lookUp();
 
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 
     @Test

@@ -51,9 +51,9 @@ class OvertakenTest extends ReadablePayment {
     @Test
     void a_dashboard_refund_during_the_read_stops_a_retry() {
         long job = books.accept(3_000);
-        refusal = new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
+        rejection = new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
         turn(job);
-        refusal = null;
+        rejection = null;
         duringRead = () -> {
             provider.make(null, 3_000);
             hint(3_000);
@@ -67,17 +67,17 @@ class OvertakenTest extends ReadablePayment {
     @Test
     void an_incomplete_list_is_read_again_if_a_refund_was_open() {
         long job = books.accept(3_000);
-        refusal = new ProviderOutcome.Declined("card_gone");
+        rejection = new ProviderOutcome.Declined("card_gone");
         books.turn(job, () -> {
             answer = shown("EUR", PaymentRead.RefundCoverage.UNEXPLAINED);
-            books.lookUpDue();
+            books.lookupDue();
         });
         answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
         provider.make(null, 3_000);
 
         readsAfter(7);
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
@@ -100,7 +100,7 @@ class OvertakenTest extends ReadablePayment {
 
         books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, smaller, Duration.ofHours(1));
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
@@ -115,7 +115,7 @@ class OvertakenTest extends ReadablePayment {
         books.inbox.storeDisputeFromPaymentRead(
                 StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test

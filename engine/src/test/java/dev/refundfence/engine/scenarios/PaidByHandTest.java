@@ -8,19 +8,19 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,13 +33,13 @@ class PaidByHandTest extends ReadablePayment {
 
     @Test
     void the_read_before_a_resend_books_a_refund_by_hand_under_the_key_of_a_declined_send() {
-        refusal = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
+        rejection = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
         provider.make(store.rows.job(job).getProviderKey(), 3_000);
         store.rows.sendsWereBegun(job, "2 HOUR");
         assertThat(books.resolve(job, Resolution.SEND_AGAIN, Details.NONE))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
 
         turn(job);
         books.lookUp();
@@ -57,12 +57,12 @@ class PaidByHandTest extends ReadablePayment {
         hint(6_000);
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
     void booking_another_amount_under_our_key_waits_for_an_unanswered_send() {
-        refusal = new ProviderOutcome.Unknown("timed out");
+        rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
         var byHand = provider.make(store.rows.job(job).getProviderKey(), 2_000);
@@ -74,8 +74,8 @@ class PaidByHandTest extends ReadablePayment {
 
         assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(byHand.id, 2_000L)))
                 .isInstanceOfSatisfying(
-                        ResolutionAnswer.Refused.class,
-                        refused -> assertThat(refused.obstacle()).isEqualTo(ResolutionAnswer.Obstacle.TOO_EARLY));
+                        ResolutionResult.Rejected.class,
+                        rejected -> assertThat(rejected.obstacle()).isEqualTo(ResolutionResult.Obstacle.TOO_EARLY));
     }
 
     @Test
@@ -88,7 +88,7 @@ class PaidByHandTest extends ReadablePayment {
         hint(3_000);
         books.lookUp();
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 
     @Test
@@ -116,12 +116,12 @@ class PaidByHandTest extends ReadablePayment {
     @Test
     void an_operators_request_that_nobody_approved_is_checked_against_the_shops_paid_refund() {
         turn(books.accept(3_000));
-        var asked = (AcceptAnswer.Accepted)
+        var asked = (IntakeResult.Accepted)
                 store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
         long job = asked.refund().jobId();
         putInReview(job);
 
-        assertTransferIsRefused(job, ResolutionAnswer.Obstacle.MAY_BE_PAID);
+        assertTransferIsRejected(job, ResolutionResult.Obstacle.MAY_BE_PAID);
     }
 
     @Test
@@ -136,12 +136,12 @@ class PaidByHandTest extends ReadablePayment {
 
         proposeToAcceptCases();
 
-        assertThat(books.cases()).containsExactly("booking_differs");
+        assertThat(books.cases()).containsExactly("recorded_refund_mismatch");
     }
 
     @Test
     void booking_on_a_files_word_needs_approval() {
-        refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
+        rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         turn(job);
         String key = store.rows.job(job).getProviderKey();
@@ -157,7 +157,7 @@ class PaidByHandTest extends ReadablePayment {
         assertThat(books.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("other", null)),
                         Resolutions.DecisionMode.SINGLE))
-                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+                .isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 
     @Test
@@ -179,10 +179,10 @@ class PaidByHandTest extends ReadablePayment {
                 other,
                 new ProviderEvent.RefundRef(null, other),
                 send -> told.outcome(),
-                new Reply("succeeded", told.amount(), "{}"),
+                new Response("succeeded", told.amount(), "{}"),
                 told));
 
-        assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().outsideMinor())
+        assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().externalMinor())
                 .isEqualTo(2_000);
         assertThat(books.cases()).contains("not_paid_after_all");
     }

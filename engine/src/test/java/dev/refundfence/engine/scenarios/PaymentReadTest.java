@@ -18,8 +18,8 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class PaymentReadTest {
     private final List<Dispute> disputes = new ArrayList<>();
     private PaymentRead answer = shown(OnePayment.CAPTURED, null, RefundCoverage.EXPLAINED);
     private boolean losesRequests;
-    private boolean refusesAsRefunded;
+    private boolean rejectsAsRefunded;
 
     private final DashboardProvider provider = new DashboardProvider("read-" + NUMBER.incrementAndGet()) {
         @Override
@@ -69,9 +69,9 @@ class PaymentReadTest {
 
         @Override
         public ProviderResult send(SendRequest send) {
-            if (refusesAsRefunded) {
-                var reply = new Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null), null);
-                return new ProviderResult(new ProviderOutcome.Declined("already_refunded"), reply);
+            if (rejectsAsRefunded) {
+                var response = new Response("400", null, "{}", null, null, new PaymentHint(List.of(), null), null);
+                return new ProviderResult(new ProviderOutcome.Declined("already_refunded"), response);
             }
             return losesRequests ? silence() : super.send(send);
         }
@@ -146,7 +146,7 @@ class PaymentReadTest {
         disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(lostMinor, "EUR"), null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo(result);
-        assertThat(books.balance().outsideMinor()).isEqualTo(lostMinor);
+        assertThat(books.balance().externalMinor()).isEqualTo(lostMinor);
         assertThat(provider.refunds).hasSize(result.equals("succeeded") ? 1 : 0);
     }
 
@@ -165,7 +165,7 @@ class PaymentReadTest {
 
     @Test
     void without_an_answer_nothing_is_sent_and_the_providers_wait_is_kept() {
-        answer = new PaymentRead.NoAnswer(new NotSent("busy", Duration.ofMinutes(5)));
+        answer = new PaymentRead.NoResponse(new NotSent("busy", Duration.ofMinutes(5)));
         long job = books.accept(3_000);
 
         assertThat(turn(job)).isEqualTo("ready");
@@ -177,7 +177,7 @@ class PaymentReadTest {
 
     @Test
     void a_missing_permission_pauses_the_provider_and_is_named() {
-        answer = new PaymentRead.NoAnswer(new NotSent(StopReason.CREDENTIALS_REFUSED, "needs Disputes", null));
+        answer = new PaymentRead.NoResponse(new NotSent(StopReason.CREDENTIALS_REJECTED, "needs Disputes", null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo("ready");
         assertThat(new ProviderControls(store.transactions)
@@ -216,7 +216,7 @@ class PaymentReadTest {
     @Test
     void a_total_that_the_read_does_not_explain_stops_sends_and_is_a_case_after_a_day() {
         hint(new Money(2_000, "EUR"));
-        answer = new PaymentRead.NoAnswer(new NotSent("busy"));
+        answer = new PaymentRead.NoResponse(new NotSent("busy"));
         books.lookUp();
         answer = shown(OnePayment.CAPTURED, null, RefundCoverage.UNEXPLAINED);
         books.lookUp();
@@ -226,14 +226,14 @@ class PaymentReadTest {
         books.aDayPasses();
         books.lookUp();
 
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
         assertThat(books.entries()).containsExactly("reported 2000");
         assertThat(provider.refunds).isEmpty();
     }
 
     @Test
-    void a_refusal_as_already_refunded_closes_the_balance_until_the_read_shows_the_refund() {
-        refusesAsRefunded = true;
+    void a_rejection_as_already_refunded_closes_the_balance_until_the_read_shows_the_refund() {
+        rejectsAsRefunded = true;
         assertThat(turn(books.accept(3_000))).isEqualTo("failed already_refunded");
         assertThat(books.entries()).containsExactly("reported 10000");
 
@@ -246,15 +246,15 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_refusal_as_already_refunded_is_not_settled_by_a_read_that_shows_nothing() {
-        refusesAsRefunded = true;
+    void a_rejection_as_already_refunded_is_not_settled_by_a_read_that_shows_nothing() {
+        rejectsAsRefunded = true;
         turn(books.accept(3_000));
 
         books.aDayPasses();
         books.lookUp();
 
         assertThat(books.balance().refundableMinor()).isZero();
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 
     @Test
@@ -264,7 +264,7 @@ class PaymentReadTest {
             books.importChargeback(
                     new ReportedRefund(id, List.of(provider.name), lost, ReportedRefund.Status.SUCCEEDED));
         }
-        assertThat(books.balance().outsideMinor()).isEqualTo(1_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(1_000);
         disputes.add(new Dispute("dp-real", List.of(provider.name), Dispute.Status.LOST, lost, null));
 
         books.lookUp();

@@ -12,7 +12,7 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -26,9 +26,9 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.SendRequest;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
@@ -93,7 +93,7 @@ abstract class PaymentWithAPast {
         @Override
         public PaymentResult readPayment(PaymentQuery query) {
             if (isDown) {
-                return new PaymentResult(new PaymentRead.NoAnswer(new NotSent("timeout")));
+                return new PaymentResult(new PaymentRead.NoResponse(new NotSent("timeout")));
             }
             var result = new PaymentResult(
                     new PaymentRead.Described(euros(captured), null, false, PaymentRead.RefundCoverage.EXPLAINED),
@@ -143,7 +143,7 @@ abstract class PaymentWithAPast {
         return new ValidPaymentRequest(SHOP, id, at(providerPaymentId), amount, List.of(history));
     }
 
-    RegisterAnswer register(EarlierRefund... history) {
+    RegistrationResult register(EarlierRefund... history) {
         return registrations.register(payment(id, euros(OnePayment.CAPTURED), history));
     }
 
@@ -152,11 +152,11 @@ abstract class PaymentWithAPast {
         return id + "-" + name;
     }
 
-    AcceptAnswer ask(String name, long minor) {
+    IntakeResult ask(String name, long minor) {
         return ask(name, minor, null);
     }
 
-    AcceptAnswer ask(String name, long minor, ValidPaymentRequest carried) {
+    IntakeResult ask(String name, long minor, ValidPaymentRequest carried) {
         var key = new RefundKey(carried == null ? SHOP : carried.caller(), new OperationKey(key(name)));
         String paymentId = carried == null ? id : carried.paymentId();
         return requests.accept(
@@ -164,16 +164,16 @@ abstract class PaymentWithAPast {
                 Requester.SHOP);
     }
 
-    AcceptAnswer askHavingSeen(String name, long minor, long seenMinor) {
+    IntakeResult askHavingSeen(String name, long minor, long seenMinor) {
         return ask(name, minor, false, seenMinor);
     }
 
     /** {@code seenMinor} may be null. */
-    AcceptAnswer askForAll(String name, Long seenMinor) {
+    IntakeResult askForAll(String name, Long seenMinor) {
         return ask(name, 0, true, seenMinor);
     }
 
-    private AcceptAnswer ask(String name, long minor, boolean all, Long seenMinor) {
+    private IntakeResult ask(String name, long minor, boolean all, Long seenMinor) {
         var key = new RefundKey(SHOP, new OperationKey(key(name)));
         return requests.accept(
                 new ValidRefundRequest(key, id, euros(minor), ValidRefundRequest.Extras.NONE, null, all, seenMinor),
@@ -184,9 +184,9 @@ abstract class PaymentWithAPast {
         return job(ask(name, minor));
     }
 
-    static long job(AcceptAnswer answer) {
-        assertThat(answer).isInstanceOf(AcceptAnswer.Accepted.class);
-        return ((AcceptAnswer.Accepted) answer).refund().jobId();
+    static long job(IntakeResult answer) {
+        assertThat(answer).isInstanceOf(IntakeResult.Accepted.class);
+        return ((IntakeResult.Accepted) answer).refund().jobId();
     }
 
     /** What the customer has got by each refund at the provider, in minor units. */
@@ -197,7 +197,7 @@ abstract class PaymentWithAPast {
     /** Works on the refund until it has ended or is in review, and returns its state. */
     String work(long job) {
         for (int turn = 0; turn < 3 && store.rows.job(job).getState().equals(RefundState.READY); turn++) {
-            books.lookUpDue();
+            books.lookupDue();
             books.turn(job);
         }
         RefundJobsRecord row = store.rows.job(job);
@@ -210,13 +210,13 @@ abstract class PaymentWithAPast {
         books.inbox.store(Reports.webhooks(LEDGER, id, true), provider.event(refund, DashboardProvider.Form.FULL));
     }
 
-    /** Asserts the refusal, and that no row of this account has changed. */
-    void assertRefusedWhole(Supplier<RegisterAnswer> registration, RefusalCode code, String message) {
+    /** Asserts the rejection, and that no row of this account has changed. */
+    void assertRejectedWhole(Supplier<RegistrationResult> registration, RejectionCode code, String message) {
         List<String> before = rows();
 
-        assertThat(registration.get()).isInstanceOfSatisfying(RegisterAnswer.Refused.class, refused -> {
-            assertThat(refused.message()).contains(message);
-            assertThat(refused.code()).isEqualTo(code);
+        assertThat(registration.get()).isInstanceOfSatisfying(RegistrationResult.Rejected.class, rejected -> {
+            assertThat(rejected.message()).contains(message);
+            assertThat(rejected.code()).isEqualTo(code);
         });
         assertThat(rows()).isEqualTo(before);
     }

@@ -35,10 +35,10 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -318,10 +318,10 @@ class PersonalContentTest {
 
         ValidRefundRequest rejected = rejected();
 
-        String refundedOutside = store.payment();
+        String refundedExternal = store.payment();
         var outside = new ReportedRefund(
                 "outside-1",
-                List.of("debit-" + refundedOutside),
+                List.of("debit-" + refundedExternal),
                 new Money(500, "EUR"),
                 ReportedRefund.Status.SUCCEEDED);
         new EvidenceInbox(store.transactions)
@@ -331,7 +331,7 @@ class PersonalContentTest {
                                 "event-1",
                                 new ProviderEvent.RefundRef(null, "outside-1"),
                                 send -> outside.outcome(),
-                                new Reply("succeeded", outside.amount(), NAME),
+                                new Response("succeeded", outside.amount(), NAME),
                                 outside));
 
         String transferred = store.payment();
@@ -349,11 +349,11 @@ class PersonalContentTest {
                 paid.paymentId(),
                 desk.paymentOf(reviewed),
                 rejected.paymentId(),
-                refundedOutside,
+                refundedExternal,
                 transferred);
     }
 
-    /** A refund of 15.00 EUR that has succeeded, with the name in its request and in the provider's reply. */
+    /** A refund of 15.00 EUR that has succeeded, with the name in its request and in the provider's response. */
     private ValidRefundRequest paid() {
         ValidRefundRequest request = request(store.payment(), 1_500);
         Fence fence = sending(request);
@@ -362,7 +362,7 @@ class PersonalContentTest {
                 fence,
                 NextAction.SEND,
                 StoreFixture.succeeded(fence),
-                new Reply("200", request.amount(), NAME)));
+                new Response("200", request.amount(), NAME)));
         store.writes.write(fence);
         return request;
     }
@@ -377,7 +377,7 @@ class PersonalContentTest {
     }
 
     private Fence sending(ValidRefundRequest request) {
-        Fence fence = store.claimed(((AcceptAnswer.Accepted) store.acceptances.accept(request))
+        Fence fence = store.claimed(((IntakeResult.Accepted) store.acceptances.accept(request))
                 .refund()
                 .jobId());
         store.calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "reason=" + NAME);

@@ -9,8 +9,8 @@ import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
@@ -24,8 +24,8 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ abstract class ReadablePayment {
     static StoreFixture store;
 
     List<Dispute> disputes = List.of();
-    ProviderOutcome refusal;
+    ProviderOutcome rejection;
     PaymentRead answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
     boolean pends;
     boolean showsNoRefund;
@@ -56,11 +56,11 @@ abstract class ReadablePayment {
     Duration visibilityDelay = Duration.ZERO;
     /** Runs once, when the next read has got its answer and has not returned it. */
     Runnable duringRead = () -> {};
-    /** Runs when a send has been carried out and its reply has not arrived. */
+    /** Runs when a send has been carried out and its response has not arrived. */
     Runnable duringSend = () -> {};
 
-    /** Runs when a refund's own look-up has been answered and the reply has not arrived. */
-    Runnable duringLookUp = () -> {};
+    /** Runs when a refund's own lookup has been answered and the response has not arrived. */
+    Runnable duringLookup = () -> {};
 
     PaymentQuery lastQuery;
     private int reads;
@@ -105,7 +105,7 @@ abstract class ReadablePayment {
         @Override
         public ProviderResult lookUp(SendRequest send, ProviderContract.LookupWay way) {
             ProviderResult result = super.lookUp(send, way);
-            duringLookUp.run();
+            duringLookup.run();
             return result;
         }
 
@@ -123,10 +123,10 @@ abstract class ReadablePayment {
                 return found;
             }
             ProviderEvent told = found.reports().getFirst();
-            var reply =
-                    new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind), null);
+            var response = new Response(
+                    "found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind), null);
             return ProviderResult.fromFoundRefund(
-                    id, new ProviderEvent(told.id(), told.refundRef(), told.outcomeFor(), reply, told.refund()));
+                    id, new ProviderEvent(told.id(), told.refundRef(), told.outcomeFor(), response, told.refund()));
         }
 
         @Override
@@ -135,10 +135,11 @@ abstract class ReadablePayment {
                 Refund made = make(send.providerKey().value(), send.amount().minor());
                 made.status = ReportedRefund.Status.PENDING;
                 ProviderEvent told = event(made, Form.FULL);
-                return new ProviderResult(told.outcomeFor().apply(send), told.reply());
+                return new ProviderResult(told.outcomeFor().apply(send), told.response());
             }
-            ProviderResult result =
-                    refusal == null ? super.send(send) : new ProviderResult(refusal, new Reply("400", null, "{}"));
+            ProviderResult result = rejection == null
+                    ? super.send(send)
+                    : new ProviderResult(rejection, new Response("400", null, "{}"));
             duringSend.run();
             return result;
         }
@@ -155,14 +156,14 @@ abstract class ReadablePayment {
         store.close();
     }
 
-    /** Lets that many hours pass, makes the due look-ups, and returns how often the payment has been read so far. */
+    /** Lets that many hours pass, makes the due lookups, and returns how often the payment has been read so far. */
     int readsAfter(int hours) {
         String passed = " - INTERVAL " + hours + " HOUR";
         store.asOwner("UPDATE dispute_reports SET received_at = received_at" + passed + " WHERE provider_account = '"
                 + provider.name + "'");
         store.rows.execute("UPDATE payments SET read_due_at = read_due_at" + passed + " WHERE payment_id = '"
                 + provider.name + "'");
-        books.lookUpDue();
+        books.lookupDue();
         return reads;
     }
 
@@ -171,7 +172,7 @@ abstract class ReadablePayment {
     }
 
     long failed() {
-        refusal = new Declined("card_gone");
+        rejection = new Declined("card_gone");
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("failed");
         store.rows.sendsWereBegun(job, "2 HOUR");
@@ -191,16 +192,16 @@ abstract class ReadablePayment {
         books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), new Money(totalMinor, "EUR")));
     }
 
-    ResolutionAnswer proposeTransfer(long job) {
+    ResolutionResult proposeTransfer(long job) {
         return books.resolutions.propose(
                 store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
     }
 
-    void assertTransferIsRefused(long job, Obstacle obstacle) {
+    void assertTransferIsRejected(long job, Obstacle obstacle) {
         assertThat(proposeTransfer(job))
                 .isInstanceOfSatisfying(
-                        ResolutionAnswer.Refused.class,
-                        refused -> assertThat(refused.obstacle()).isEqualTo(obstacle));
+                        ResolutionResult.Rejected.class,
+                        rejected -> assertThat(rejected.obstacle()).isEqualTo(obstacle));
     }
 
     /** Two operators confirm the payment's outflow of that kind. */
@@ -209,10 +210,10 @@ abstract class ReadablePayment {
     }
 
     void overrule(Resolution resolution, OutflowKind kind) {
-        assertThat(decide(resolution, kind)).isInstanceOf(ResolutionAnswer.Applied.class);
+        assertThat(decide(resolution, kind)).isInstanceOf(ResolutionResult.Applied.class);
     }
 
-    ResolutionAnswer decide(Resolution resolution, OutflowKind kind) {
+    ResolutionResult decide(Resolution resolution, OutflowKind kind) {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         ReviewState standing = store.resolutions.reviewState(payment);
         long id = standing.outflows().stream()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -34,7 +34,7 @@ class ReadsAgainstBooksTest extends ReadablePayment {
     }
 
     @Test
-    void a_look_up_that_may_be_stale_does_not_overturn_a_failure() {
+    void a_lookup_that_may_be_stale_does_not_overturn_a_failure() {
         var first = returned();
         visibilityDelay = Duration.ofHours(1);
         first.status = Status.SUCCEEDED;
@@ -49,14 +49,14 @@ class ReadsAgainstBooksTest extends ReadablePayment {
     }
 
     @Test
-    void a_success_after_a_failure_that_no_look_up_answers_is_a_case() {
+    void a_success_after_a_failure_that_no_lookup_answers_is_a_case() {
         var first = returned();
         unanswered = first.id;
         books.tell(provider.event("late", first, Status.SUCCEEDED, DashboardProvider.Form.FULL));
         books.aDayPasses();
         books.lookUp();
 
-        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
     }
 
     @Test
@@ -88,13 +88,13 @@ class ReadsAgainstBooksTest extends ReadablePayment {
         duringRead = () -> hint(0);
         books.outflowCalls.readPaymentIfDueAndGetPause(StoreFixture.LEDGER, StoreFixture.SHOP.value(), provider.name);
 
-        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
-        refusal = null;
+        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
+        rejection = null;
         long again = books.accept(3_000);
         assertThat(turn(again)).isEqualTo("ready");
         assertThat(books.entries()).isEmpty();
 
-        books.lookUpDue();
+        books.lookupDue();
         assertThat(turn(again)).isEqualTo("succeeded");
     }
 

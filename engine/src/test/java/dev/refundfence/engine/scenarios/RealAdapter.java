@@ -19,7 +19,7 @@ import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -28,8 +28,8 @@ import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.util.HashMap;
@@ -94,13 +94,13 @@ final class RealAdapter {
     }
 
     long accept(ValidRefundRequest request) {
-        return ((AcceptAnswer.Accepted) intake.accept(request)).refund().jobId();
+        return ((IntakeResult.Accepted) intake.accept(request)).refund().jobId();
     }
 
     /** Skips the refund's wait, and claims, calls and writes once. Returns its state, or its review reason. */
     String turn(long job) {
         store.rows.isDue(job);
-        ClaimAnswer answer = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
+        ClaimResult answer = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
         call.make(answer.fence(), answer.refund().nextAction());
         writes.write(answer.fence());
         RefundJobsRecord row = store.rows.job(job);
@@ -114,13 +114,13 @@ final class RealAdapter {
     }
 
     /** Ann proposes. */
-    ResolutionAnswer propose(long job, Resolution resolution) {
+    ResolutionResult propose(long job, Resolution resolution) {
         return resolutions.propose(
                 store.proposal(job, resolution, Proposal.Details.NONE), Resolutions.DecisionMode.SINGLE);
     }
 
     /** Bob approves what waits. */
-    ResolutionAnswer approve(long job) {
+    ResolutionResult approve(long job) {
         ReviewState seen = look(job);
         return resolutions.approve(seen.proposal(), seen.effect(), "bob", Resolutions.DecisionMode.SINGLE);
     }

@@ -1,11 +1,11 @@
 package dev.refundfence.engine.scenarios;
 
-import static dev.refundfence.refund.RefusalCode.BALANCE_CHANGED;
+import static dev.refundfence.refund.RejectionCode.BALANCE_CHANGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.intake.Cancellations;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.refund.IntakeResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 class SeenBalanceTest extends PaymentWithAPast {
 
     @Test
-    void a_second_click_under_a_new_key_is_refused_with_the_true_balance_and_the_first_click_is_still_a_repeat() {
+    void a_second_click_under_a_new_key_is_rejected_with_the_true_balance_and_the_first_click_is_still_a_repeat() {
         register();
         work(job(askHavingSeen("first", 3_000, 10_000)));
 
-        var second = (AcceptAnswer.Refused) askHavingSeen("second", 3_000, 10_000);
+        var second = (IntakeResult.Rejected) askHavingSeen("second", 3_000, 10_000);
 
         assertThat(second.code()).isEqualTo(BALANCE_CHANGED);
         assertThat(second.message()).contains("70.00 EUR is refundable", key("first") + " (30.00 EUR, succeeded)");
-        assertThat(askHavingSeen("first", 3_000, 10_000)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(askHavingSeen("first", 3_000, 10_000)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
         assertThat(paid()).containsExactly(3_000L);
     }
 
     @Test
-    void the_refusal_stays_when_the_balance_is_back_even_if_the_provider_was_down() {
+    void the_rejection_stays_when_the_balance_is_back_even_if_the_provider_was_down() {
         register();
         long first = job(askHavingSeen("first", 3_000, 10_000));
         isDown = true;
@@ -36,13 +36,13 @@ class SeenBalanceTest extends PaymentWithAPast {
         isDown = false;
 
         assertThat(new Cancellations(store.transactions).cancel(store.rows.key(first)))
-                .isInstanceOf(CancelAnswer.Cancelled.class);
+                .isInstanceOf(CancellationResult.Cancelled.class);
 
         assertThat(askHavingSeen("second", 3_000, 10_000)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);
     }
 
     @Test
-    void the_provider_is_asked_before_a_sender_that_knows_more_is_refused() {
+    void the_provider_is_asked_before_a_sender_that_knows_more_is_rejected() {
         registrations.register(payment(id, euros(4_000)));
         provider.make(null, 500);
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.report.PersonalContent;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.fake.FakeAdyen;
@@ -15,8 +15,8 @@ import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.provider.adyen.AdyenProvider;
 import dev.refundfence.provider.stripe.StripeProvider;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -114,7 +114,7 @@ class SentFieldsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, , reversal_refused", ", true, failed", "false, false, succeeded"})
+    @CsvSource({"true, , reversal_declined", ", true, failed", "false, false, succeeded"})
     void a_field_that_cannot_apply_is_not_dropped(Boolean transfer, Boolean fee, String outcome) {
         String ordinary = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.capture(ordinary, 10_000, "EUR");
@@ -164,7 +164,7 @@ class SentFieldsTest {
 
     @Test
     void a_resend_has_the_first_requests_parameters_although_the_settings_have_changed() {
-        stripe.refuseNext(payment, "\"code\":\"parameter_missing\"");
+        stripe.rejectNext(payment, "\"code\":\"parameter_missing\"");
         long job = sending.accept(request(GUEST, REVERSAL));
         assertThat(sending.turn(job)).isEqualTo("fix_and_resend");
         String first = store.rows.job(job).getSentRequest();
@@ -203,7 +203,7 @@ class SentFieldsTest {
                 .containsEntry("lineItems", "[{\"amountIncludingTax\":3000,\"id\":\"shoe\",\"quantity\":1}]");
     }
 
-    // What is refused
+    // What is rejected
 
     @ParameterizedTest
     @ValueSource(
@@ -220,28 +220,28 @@ class SentFieldsTest {
                 ""
             })
     void no_spelling_of_our_own_keys_is_accepted(String key) {
-        assertThat(refusal(sending, request(Map.of(key, "forged"), Map.of()))).startsWith("metadata.");
+        assertThat(rejection(sending, request(Map.of(key, "forged"), Map.of()))).startsWith("metadata.");
     }
 
     @Test
-    void a_refusal_names_the_field_and_the_fix_but_nothing_personal_and_leaves_the_key_free() {
-        assertThat(refusal(plain, request(Map.of(), Map.of("reverse_transfers", true))))
+    void a_rejection_names_the_field_and_the_fix_but_nothing_personal_and_leaves_the_key_free() {
+        assertThat(rejection(plain, request(Map.of(), Map.of("reverse_transfers", true))))
                 .isEqualTo(
                         "provider_fields.reverse_transfers is not known at the payment's provider; known are refund_application_fee, reverse_transfer");
-        assertThat(refusal(plain, request(Map.of(), Map.of("reverse_transfer", "true"))))
+        assertThat(rejection(plain, request(Map.of(), Map.of("reverse_transfer", "true"))))
                 .isEqualTo("provider_fields.reverse_transfer must be true or false, without quotes");
-        assertThat(refusal(sending, request(labels(47), Map.of()))).contains("at most 46 keys");
-        assertThat(refusal(sending, request(Map.of("k".repeat(41), "v"), Map.of())))
+        assertThat(rejection(sending, request(labels(47), Map.of()))).contains("at most 46 keys");
+        assertThat(rejection(sending, request(Map.of("k".repeat(41), "v"), Map.of())))
                 .contains("1 to 40");
-        assertThat(refusal(sending, request(Map.of("note", "Miller".repeat(84)), Map.of())))
+        assertThat(rejection(sending, request(Map.of("note", "Miller".repeat(84)), Map.of())))
                 .contains("metadata.note", "500")
                 .doesNotContain("Miller");
-        assertThat(refusal(sending, request(Map.of("miller@example.org", "v"), Map.of())))
+        assertThat(rejection(sending, request(Map.of("miller@example.org", "v"), Map.of())))
                 .doesNotContain("miller");
 
         assertThat(plain.intake.accept(request(labels(47), Map.of())))
                 .as("metadata that stays with us")
-                .isInstanceOf(AcceptAnswer.Accepted.class);
+                .isInstanceOf(IntakeResult.Accepted.class);
     }
 
     // What a key and an approval cover
@@ -260,12 +260,12 @@ class SentFieldsTest {
     }
 
     private void assertOnlyTheSameFieldsAreARepeat() {
-        assertThat(plain.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(plain.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(IntakeResult.AlreadyAccepted.class);
         assertThat(List.of(
                         request(GUEST, Map.of()),
                         request(GUEST, flags(false, null)),
                         request(Map.of("guest", "Smith"), REVERSAL)))
-                .allSatisfy(other -> assertThat(plain.intake.accept(other)).isInstanceOf(AcceptAnswer.Conflict.class));
+                .allSatisfy(other -> assertThat(plain.intake.accept(other)).isInstanceOf(IntakeResult.Conflict.class));
     }
 
     @Test
@@ -273,16 +273,16 @@ class SentFieldsTest {
         plain.accept(request(GUEST, Map.of()));
 
         assertThat(sending.intake.accept(request(labels(47), Map.of())))
-                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.Conflict.class);
+                .isInstanceOf(IntakeResult.AlreadyAccepted.class);
+        assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(IntakeResult.Conflict.class);
     }
 
     @Test
     void the_callers_request_with_metadata_repeats_an_operators_request_under_its_key() {
         sending.intake.accept(request(Map.of(), REVERSAL), new Requester.Operator("ann"));
 
-        assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(sending.intake.accept(request(GUEST, Map.of()))).isInstanceOf(AcceptAnswer.Conflict.class);
+        assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(IntakeResult.AlreadyAccepted.class);
+        assertThat(sending.intake.accept(request(GUEST, Map.of()))).isInstanceOf(IntakeResult.Conflict.class);
     }
 
     @Test
@@ -292,13 +292,13 @@ class SentFieldsTest {
         store.asOwner("UPDATE refund_jobs SET sent_fields_hash = NULL WHERE id = " + job);
 
         assertThat(sending.intake.accept(request(labels(1), REVERSAL)))
-                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+                .isInstanceOf(IntakeResult.AlreadyAccepted.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
     void an_approval_does_not_cover_fields_that_somebody_has_changed(String change) {
-        long job = ((AcceptAnswer.Accepted)
+        long job = ((IntakeResult.Accepted)
                         sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
                 .refund()
                 .jobId();
@@ -320,17 +320,17 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void two_operators_send_a_refund_without_the_reversal_that_stripe_has_refused(boolean isReversedAlready) {
+    void two_operators_send_a_refund_without_the_reversal_that_stripe_has_rejected(boolean isReversedAlready) {
         if (isReversedAlready) {
             stripe.reverseTransfer(payment);
         } else {
-            stripe.refuseNext(payment, SELLER_IS_EMPTY);
+            stripe.rejectNext(payment, SELLER_IS_EMPTY);
         }
         ValidRefundRequest request = request(GUEST, flags(true, true));
         long job = sending.accept(request);
-        assertThat(sending.turn(job)).isEqualTo(isReversedAlready ? "reversal_refused" : "seller_balance_low");
+        assertThat(sending.turn(job)).isEqualTo(isReversedAlready ? "reversal_declined" : "seller_balance_low");
 
-        assertThat(sending.propose(job, SEND_WITHOUT_REVERSAL)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        assertThat(sending.propose(job, SEND_WITHOUT_REVERSAL)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
         sending.approve(job);
 
         assertThat(sending.turn(job)).isEqualTo("succeeded");
@@ -339,19 +339,19 @@ class SentFieldsTest {
         assertThat(received())
                 .doesNotContainKeys("reverse_transfer", "refund_application_fee")
                 .containsEntry("metadata[guest]", "Miller");
-        assertThat(sending.intake.accept(request)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(sending.intake.accept(request)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
     }
 
     @Test
     void no_new_key_is_taken_while_a_send_under_the_old_one_has_no_answer() {
-        stripe.refuseNext(payment, SELLER_IS_EMPTY);
+        stripe.rejectNext(payment, SELLER_IS_EMPTY);
         long job = plain.accept(request(Map.of(), REVERSAL));
         plain.turn(job);
         plain.propose(job, SEND_AGAIN);
         plain.approve(job);
-        // The second send pays. Its reply is lost, and Stripe's list does not show it.
+        // The second send pays. Its response is lost, and Stripe's list does not show it.
         stripe.forgetIdempotencyKeys();
-        stripe.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
+        stripe.injectFaults(payment, FakeProvider.Fault.RESPONSE_IS_LOST);
         plain.turn(job);
         store.rows.sendsWereBegun(job, "3 HOUR");
         store.rows.execute(
@@ -360,14 +360,14 @@ class SentFieldsTest {
 
         assertThat(plain.propose(job, SEND_WITHOUT_REVERSAL))
                 .isInstanceOfSatisfying(
-                        ResolutionAnswer.Refused.class,
-                        refused -> assertThat(refused.obstacle()).isEqualTo(ResolutionAnswer.Obstacle.LOOK_UP_FIRST));
+                        ResolutionResult.Rejected.class,
+                        rejected -> assertThat(rejected.obstacle()).isEqualTo(ResolutionResult.Obstacle.LOOK_UP_FIRST));
         assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(3_000L);
     }
 
     @Test
-    void a_refused_refund_that_takes_nothing_back_has_no_such_choice() {
-        stripe.refuseNext(payment, "\"code\":\"a_new_code\"");
+    void a_rejected_refund_that_takes_nothing_back_has_no_such_choice() {
+        stripe.rejectNext(payment, "\"code\":\"a_new_code\"");
         long job = sending.accept(request(Map.of("note", "&reverse_transfer=true"), flags(false, null)));
         sending.turn(job);
 
@@ -402,10 +402,10 @@ class SentFieldsTest {
         return stripe.receivedFields(payment).getFirst();
     }
 
-    private static String refusal(RealAdapter account, ValidRefundRequest request) {
-        var refused = (AcceptAnswer.Refused) account.intake.accept(request);
-        assertThat(refused.code()).isEqualTo(RefusalCode.BODY_INVALID);
+    private static String rejection(RealAdapter account, ValidRefundRequest request) {
+        var rejected = (IntakeResult.Rejected) account.intake.accept(request);
+        assertThat(rejected.code()).isEqualTo(RejectionCode.BODY_INVALID);
         assertThat(account.intake.exists(request.key())).isFalse();
-        return refused.message();
+        return rejected.message();
     }
 }

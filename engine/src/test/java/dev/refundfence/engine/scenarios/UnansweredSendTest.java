@@ -2,8 +2,8 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.time.Duration;
@@ -53,26 +53,26 @@ class UnansweredSendTest extends ReadablePayment {
         long retry = books.accept(3_000);
         putInReview(retry);
 
-        assertTransferIsRefused(retry, Obstacle.MAY_BE_PAID);
+        assertTransferIsRejected(retry, Obstacle.MAY_BE_PAID);
 
         store.rows.sendsWereBegun(first, "61 MINUTE");
-        assertThat(proposeTransfer(retry)).isNotInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(proposeTransfer(retry)).isNotInstanceOf(ResolutionResult.Rejected.class);
     }
 
     @Test
     void a_retry_after_an_answered_send_does_not_wait() {
-        refusal = new ProviderOutcome.Declined("card_gone");
+        rejection = new ProviderOutcome.Declined("card_gone");
         assertThat(turn(books.accept(3_000))).isEqualTo("failed");
-        refusal = null;
+        rejection = null;
 
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
     }
 
     private long endedByAnotherRefund(Status firstSeenAs) {
-        refusal = new ProviderOutcome.Unknown("timeout");
+        rejection = new ProviderOutcome.Unknown("timeout");
         long job = books.accept(3_000);
         turn(job);
-        refusal = null;
+        rejection = null;
         var byHand = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         byHand.status = firstSeenAs;
         turn(job);

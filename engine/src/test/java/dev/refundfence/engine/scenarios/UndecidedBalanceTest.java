@@ -6,8 +6,8 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -30,23 +30,23 @@ class UndecidedBalanceTest {
     @Test
     void same_key_is_accepted_once_the_report_is_refuted() {
         books.tell(provider.event(reported, Form.FULL));
-        assertThat(refusal()).isEqualTo(RefusalCode.BALANCE_UNDECIDED);
+        assertThat(rejection()).isEqualTo(RejectionCode.BALANCE_RESERVED);
 
         reported.status = Status.FAILED;
         books.lookUp();
 
-        assertThat(intake.accept(whole)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(intake.accept(whole)).isInstanceOf(IntakeResult.Accepted.class);
     }
 
     @Test
-    void refusal_is_final_once_the_report_is_confirmed() {
+    void rejection_is_final_once_the_report_is_confirmed() {
         books.tell(provider.event(reported, Form.FULL));
         books.lookUp();
 
-        assertThat(refusal()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
+        assertThat(rejection()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
     }
 
-    private RefusalCode refusal() {
-        return ((AcceptAnswer.Refused) intake.accept(whole)).code();
+    private RejectionCode rejection() {
+        return ((IntakeResult.Rejected) intake.accept(whole)).code();
     }
 }

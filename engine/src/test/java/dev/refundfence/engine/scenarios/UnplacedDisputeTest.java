@@ -33,6 +33,6 @@ class UnplacedDisputeTest extends ReadablePayment {
                             Instant.parse("2026-01-01T00:00:00Z").plusSeconds(event)));
         }
 
-        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
     }
 }

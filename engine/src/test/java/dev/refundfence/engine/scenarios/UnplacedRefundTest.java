@@ -3,8 +3,8 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;
@@ -48,7 +48,7 @@ class UnplacedRefundTest extends ReadablePayment {
         long job = failed();
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
-        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
     }
 
     @Test
@@ -56,13 +56,13 @@ class UnplacedRefundTest extends ReadablePayment {
         long job = failed();
         books.tell(ProviderEvent.changed("thin-" + provider.name, "re-foreign-" + provider.name));
 
-        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 
     @Test
     void after_an_unpaid_request_a_line_of_another_amount_stops_the_send_and_forces_the_list() {
         failed();
-        refusal = null;
+        rejection = null;
         long retry = books.accept(3_000);
         duringRead = () -> books.importLine(new ReportedRefund(
                 provider.make(null, 2_900).id, List.of(), new Money(2_900, "EUR"), ReportedRefund.Status.SUCCEEDED));

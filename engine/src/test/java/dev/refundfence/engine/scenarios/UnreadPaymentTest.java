@@ -10,11 +10,11 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome.Declined;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
-import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.IntakeResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +33,7 @@ class UnreadPaymentTest {
 
     private final StoreFixture store = StoreFixture.shared();
     private List<LookupWay> ways = List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
-    private boolean refuses;
+    private boolean rejects;
     private int reads;
 
     private final DashboardProvider provider = new DashboardProvider("unread-" + NUMBER.incrementAndGet()) {
@@ -44,8 +44,8 @@ class UnreadPaymentTest {
 
         @Override
         public ProviderResult send(SendRequest send) {
-            return refuses
-                    ? new ProviderResult(new Declined("refused"), new Reply("400", null, "{}"))
+            return rejects
+                    ? new ProviderResult(new Declined("rejected"), new Response("400", null, "{}"))
                     : super.send(send);
         }
 
@@ -70,15 +70,15 @@ class UnreadPaymentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"failed", "refused", "conflict"})
+    @ValueSource(strings = {"failed", "rejected", "conflict"})
     void a_request_after_an_unpaid_one_is_stopped_by_a_pending_refund_that_nobody_has_reported(String first) {
         switch (first) {
             case "failed" -> {
-                refuses = true;
+                rejects = true;
                 assertThat(turn(books.accept(3_000))).isEqualTo("failed");
-                refuses = false;
+                rejects = false;
             }
-            case "refused" -> assertThat(books.accept(10_001)).isZero();
+            case "rejected" -> assertThat(books.accept(10_001)).isZero();
             default -> {
                 store.acceptances.accept(
                         StoreFixture.request("used-" + provider.name, provider.name, new Money(1, "EUR")));
@@ -88,7 +88,7 @@ class UnreadPaymentTest {
         }
         provider.make(null, 3_000).status = Status.PENDING;
 
-        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+        assertThat(stateAfterLookups(books.accept(3_000))).isEqualTo("manual_review");
         assertThat(provider.refunds).hasSize(1);
     }
 
@@ -96,7 +96,7 @@ class UnreadPaymentTest {
     void an_operators_refund_is_stopped_by_a_refund_that_nobody_has_reported() {
         provider.make(null, 3_000);
 
-        assertThat(stateAfterLookUps(books.askAsOperator(3_000))).isEqualTo("manual_review");
+        assertThat(stateAfterLookups(books.askAsOperator(3_000))).isEqualTo("manual_review");
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class UnreadPaymentTest {
         String id = real ? provider.make(null, 3_000).id : "re-false-" + provider.name;
         books.importLine(new ReportedRefund(id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
 
-        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo(end);
+        assertThat(stateAfterLookups(books.accept(3_000))).isEqualTo(end);
     }
 
     @Test
@@ -121,7 +121,7 @@ class UnreadPaymentTest {
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 11 MINUTE WHERE id = " + job);
         provider.make(null, 3_000);
 
-        assertThat(stateAfterLookUps(job)).isEqualTo("manual_review");
+        assertThat(stateAfterLookups(job)).isEqualTo("manual_review");
     }
 
     @Test
@@ -131,7 +131,7 @@ class UnreadPaymentTest {
         books.importLine(new ReportedRefund(
                 provider.make(null, 2_500).id, List.of(), new Money(2_500, "EUR"), Status.SUCCEEDED));
 
-        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+        assertThat(stateAfterLookups(books.accept(3_000))).isEqualTo("manual_review");
     }
 
     @ParameterizedTest
@@ -144,7 +144,7 @@ class UnreadPaymentTest {
                 new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, payment),
                 new Money(OnePayment.CAPTURED, "EUR")));
         books.accept(10_001);
-        var unsent = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(payment, 3_000));
+        var unsent = (IntakeResult.Accepted) store.acceptances.accept(StoreFixture.request(payment, 3_000));
         provider.make(unsent.providerKey(), 3_000);
 
         turn(books.accept(3_000));
@@ -159,11 +159,11 @@ class UnreadPaymentTest {
         books.tell(provider.event(failed, DashboardProvider.Form.FULL));
         provider.make(null, 3_000);
 
-        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+        assertThat(stateAfterLookups(books.accept(3_000))).isEqualTo("manual_review");
     }
 
     @Test
-    void a_line_without_a_payment_causes_a_read_even_when_its_look_up_is_overdue() {
+    void a_line_without_a_payment_causes_a_read_even_when_its_lookup_is_overdue() {
         books.importLine(new ReportedRefund(
                 provider.make(null, 3_000).id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
         store.rows.execute("UPDATE outflows SET overdue = TRUE WHERE provider_account = '" + provider.name + "'");
@@ -173,7 +173,7 @@ class UnreadPaymentTest {
         assertThat(provider.refunds).hasSize(1);
     }
 
-    private String stateAfterLookUps(long job) {
+    private String stateAfterLookups(long job) {
         turn(job);
         books.lookUp();
         return turn(job);

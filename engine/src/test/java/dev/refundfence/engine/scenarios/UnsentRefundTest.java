@@ -8,14 +8,14 @@ import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.calls.Worker;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.refund.Fence;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** After a takeover, a refund whose send never began does not wait for a look-up that gets no answer. */
+/** After a takeover, a refund whose send never began does not wait for a lookup that gets no answer. */
 @Tag("service")
 @Tag("slow")
 class UnsentRefundTest {
@@ -28,26 +28,26 @@ class UnsentRefundTest {
 
     @Test
     void it_is_sent_next() {
-        assertThat(nextAfterAnUnansweredLookUp(STORE.held(), null)).isEqualTo(NextAction.SEND);
+        assertThat(nextAfterAnUnansweredLookup(STORE.held(), null)).isEqualTo(NextAction.SEND);
     }
 
     @Test
-    void but_not_if_the_look_up_names_a_refund_under_its_key() {
+    void but_not_if_the_lookup_names_a_refund_under_its_key() {
         Fence stalled = STORE.held();
 
-        assertThat(nextAfterAnUnansweredLookUp(stalled, "re-unclear-" + stalled.jobId()))
+        assertThat(nextAfterAnUnansweredLookup(stalled, "re-unclear-" + stalled.jobId()))
                 .isEqualTo(NextAction.RECONCILE);
     }
 
     @Test
     void and_not_if_the_send_had_begun() {
-        assertThat(nextAfterAnUnansweredLookUp(STORE.sending(), null)).isEqualTo(NextAction.RECONCILE);
+        assertThat(nextAfterAnUnansweredLookup(STORE.sending(), null)).isEqualTo(NextAction.RECONCILE);
     }
 
-    private NextAction nextAfterAnUnansweredLookUp(Fence stalled, @Nullable String namedRefund) {
+    private NextAction nextAfterAnUnansweredLookup(Fence stalled, @Nullable String namedRefund) {
         Fence takeover = STORE.takenOver(stalled);
         provider.answersNext(send -> new ProviderResult(
-                new Unknown("unreadable_answer"), new Reply("http_200", null, "{}", namedRefund, null)));
+                new Unknown("unreadable_response"), new Response("http_200", null, "{}", namedRefund, null)));
         return worker.lookUpAndWrite(takeover).refund().nextAction();
     }
 }

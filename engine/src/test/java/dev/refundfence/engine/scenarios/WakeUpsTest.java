@@ -10,7 +10,7 @@ import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
@@ -19,7 +19,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.WebhookMessage;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,13 +48,13 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_review_after_refusals_for_a_dispute_ends_with_that_dispute() {
-        refusal = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
+    void a_review_after_rejections_for_a_dispute_ends_with_that_dispute() {
+        rejection = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
         long job = books.accept(3_000);
         turn(job);
         turn(job);
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
-        refusal = null;
+        rejection = null;
         turn(job);
         assertThat(provider.refunds).isEmpty();
 
@@ -139,7 +139,7 @@ class WakeUpsTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"true, OPEN, ''", "false, OPEN, ''", "false, LOST, confirmed 3000", "false, WON, reported 10000"})
-    void a_dispute_that_is_not_won_explains_the_refusal_for_a_dispute_and_no_other_money(
+    void a_dispute_that_is_not_won_explains_the_rejection_for_a_dispute_and_no_other_money(
             boolean isDisputeHeardFirst, Dispute.Status status, String besidesOtherMoney) {
         Origin proof = books.source().with(Origin.Grade.PROOF);
         Runnable report = () -> books.inbox.store(proof, dispute(status));
@@ -167,8 +167,8 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_review_after_refusals_for_a_dispute_ends_with_a_loss_that_was_never_heard_of_as_open() {
-        refusal = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
+    void a_review_after_rejections_for_a_dispute_ends_with_a_loss_that_was_never_heard_of_as_open() {
+        rejection = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
         long job = books.accept(3_000);
         turn(job);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -181,39 +181,39 @@ class WakeUpsTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"PAYMENT_DISPUTED", "NOT_CAPTURED", "INSUFFICIENT_BALANCE"})
-    void a_refund_that_waits_after_a_refusal_can_be_cancelled(ReviewReason cause) {
-        refusal = new ProviderOutcome.Declined("not_now", cause, false);
+    void a_refund_that_waits_after_a_rejection_can_be_cancelled(ReviewReason cause) {
+        rejection = new ProviderOutcome.Declined("not_now", cause, false);
         long job = books.accept(3_000);
         turn(job);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
 
-        refusal = null;
+        rejection = null;
         assertThat(turn(job)).isEqualTo("cancelled");
         assertThat(provider.refunds).isEmpty();
     }
 
     @Test
-    void a_refused_refund_can_be_cancelled_in_a_review_that_may_end_by_itself() {
-        refusal = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
+    void a_rejected_refund_can_be_cancelled_in_a_review_that_may_end_by_itself() {
+        rejection = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
         long job = books.accept(3_000);
         turn(job);
         refundInDashboard();
         assertThat(turn(job)).isEqualTo("manual_review");
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
     }
 
     @Test
-    void a_refund_is_not_cancelled_once_the_send_after_its_refusal_has_begun() {
-        refusal = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
+    void a_refund_is_not_cancelled_once_the_send_after_its_rejection_has_begun() {
+        rejection = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
         long job = books.accept(3_000);
         turn(job);
-        refusal = new ProviderOutcome.Unknown("timeout");
+        rejection = new ProviderOutcome.Unknown("timeout");
         turn(job);
         store.rows.execute("UPDATE refund_jobs SET next_action = 'send' WHERE id = " + job);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.AlreadyBegun.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.AlreadySent.class);
     }
 
     private long waitingAfterFailedCapture() {
@@ -252,7 +252,7 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_webhook_that_overtakes_the_reply_pending_is_looked_up_at_once() {
+    void a_webhook_that_overtakes_the_response_pending_is_looked_up_at_once() {
         pends = true;
         long job = books.accept(3_000);
 
@@ -266,7 +266,7 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_look_up_of_a_pending_refund_that_gets_no_answer_is_repeated_before_the_next_poll() {
+    void a_lookup_of_a_pending_refund_that_gets_no_answer_is_repeated_before_the_next_poll() {
         Fence send = store.held();
         store.conclude(send, NextAction.SEND, new ProviderOutcome.Pending("pr-" + send.jobId(), "queued"));
         Duration poll = plannedWait(send.jobId());
@@ -286,7 +286,7 @@ class WakeUpsTest extends ReadablePayment {
         assertThat(List.of(turn(kept), turn(job))).containsOnly("manual_review");
         propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertThat(new WorkList(store.transactions).find(store.rows.key(job))).isNull();
         assertThat(state(kept)).isEqualTo("ready");
@@ -298,7 +298,7 @@ class WakeUpsTest extends ReadablePayment {
         putInReview(job);
         books.resolutions.reject(propose(job, Resolution.PAID_ANOTHER_WAY, Proposal.Details.NONE), "unsure", "bob");
 
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
     }
 
     private long inReviewBesideDashboardRefund(long minor) {
@@ -311,14 +311,14 @@ class WakeUpsTest extends ReadablePayment {
     private void lastRefundComesBack() {
         provider.refunds.getLast().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
-        // The refund's look-up, and then the read of the payment that it asks for.
+        // The refund's lookup, and then the read of the payment that it asks for.
         books.lookUp();
         books.lookUp();
     }
 
     private long propose(long job, Resolution resolution, Proposal.Details details) {
         var proposal = store.proposal(job, resolution, details);
-        return ((ResolutionAnswer.AwaitingApproval)
+        return ((ResolutionResult.AwaitingApproval)
                         books.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE))
                 .id();
     }

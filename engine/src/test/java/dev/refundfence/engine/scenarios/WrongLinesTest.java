@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
 import dev.refundfence.engine.types.Resolution;
@@ -79,7 +79,7 @@ class WrongLinesTest extends ReadablePayment {
         turn(job);
         register(late);
         assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
+                .isInstanceOf(ResolutionResult.Applied.class);
 
         var files = new SettlementFiles(books.transactions);
         SettlementFile file = files.beginUpload(
@@ -131,7 +131,7 @@ class WrongLinesTest extends ReadablePayment {
     }
 
     private long outside(String payment) {
-        return books.transactions.read(sql -> sql.fetchValue(PAYMENTS.OUTSIDE_MINOR, PAYMENTS.PAYMENT_ID.eq(payment)));
+        return books.transactions.read(sql -> sql.fetchValue(PAYMENTS.EXTERNAL_MINOR, PAYMENTS.PAYMENT_ID.eq(payment)));
     }
 
     private ReportedRefund line(String payment, Status status) {
@@ -149,7 +149,7 @@ class WrongLinesTest extends ReadablePayment {
     /** What stops the payment's sends until a call, which is due, has answered: the kinds of its outflows, and a read. */
     private List<String> waitedFor(String payment) {
         return books.transactions.read(sql -> sql.fetch(
-                        "SELECT kind FROM outflows WHERE payment_id = ? AND state = 'reported' AND next_look_up_at IS NOT NULL"
+                        "SELECT kind FROM outflows WHERE payment_id = ? AND state = 'reported' AND next_lookup_at IS NOT NULL"
                                 + " UNION ALL SELECT 'read' FROM payments JOIN read_requests USING (provider, provider_account, provider_payment_id)"
                                 + " WHERE payment_id = ? AND read_due_at IS NOT NULL",
                         payment,

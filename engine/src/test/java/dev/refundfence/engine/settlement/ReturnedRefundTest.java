@@ -35,7 +35,7 @@ class ReturnedRefundTest {
         assertThat(statement.totals())
                 .extracting(Statement.Total::refundedInBooks, Statement.Total::cameBackInBooks)
                 .containsExactly(tuple(once, once));
-        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
     }
 
     @Test

@@ -9,7 +9,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.nio.charset.StandardCharsets;
@@ -59,9 +59,9 @@ final class PaperGateway implements ProviderGateway {
             return refund.toResult(send, PaperJson.evidence(body));
         }
         String status = "http_" + response.status();
-        boolean isDeclined = response.status() == 422 && body.string("error").equals("refused");
+        boolean isDeclined = response.status() == 422 && body.string("error").equals("rejected");
         return new ProviderResult(
-                isDeclined ? new Declined("refused") : new Unknown(status),
-                new Reply(status, null, PaperJson.evidence(body)));
+                isDeclined ? new Declined("rejected") : new Unknown(status),
+                new Response(status, null, PaperJson.evidence(body)));
     }
 }

@@ -5,7 +5,7 @@ import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ParsedRefund;
 
-/** Parses the refunds in Paper's replies and webhooks. */
+/** Parses the refunds in Paper's responses and webhooks. */
 final class PaperJson {
 
     private PaperJson() {}

@@ -29,13 +29,13 @@ class PaperSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction reply(RefundCase reported) {
+    protected Reaction response(RefundCase reported) {
         return answering(200, refund(reported));
     }
 
     @Override
-    protected Reaction refusalReply() {
-        return answering(422, "{\"error\":\"refused\"}");
+    protected Reaction rejectionResponse() {
+        return answering(422, "{\"error\":\"rejected\"}");
     }
 
     @Override

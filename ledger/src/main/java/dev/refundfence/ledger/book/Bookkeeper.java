@@ -2,7 +2,7 @@ package dev.refundfence.ledger.book;
 
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
 import dev.refundfence.ledger.book.RefundChange.Transition;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
@@ -41,11 +41,11 @@ public final class Bookkeeper {
      * @throws CommitUnknownException if the COMMIT was not acknowledged; repeat the request to learn what happened
      */
     public BookingResult bookOnce(EntryRequest request, RefundTiming timing) {
-        Optional<Refusal> invalid = Rules.validate(request);
+        Optional<Rejection> invalid = Rules.validate(request);
         if (invalid.isPresent()) {
             // An invalid request is never stored, so an entry under its key must come from a different request. That
             // conflict is reported in preference to the validation error.
-            return find(request.key()).isPresent() ? keyConflict(request) : new BookingResult.Refused(invalid.get());
+            return find(request.key()).isPresent() ? keyConflict(request) : new BookingResult.Rejected(invalid.get());
         }
         for (int tries = 1; ; tries++) {
             try {
@@ -101,7 +101,7 @@ public final class Bookkeeper {
     }
 
     /**
-     * A page of a debit's refunds, including refused and failed ones, ordered by key. Empty if this caller has no such debit.
+     * A page of a debit's refunds, including rejected and failed ones, ordered by key. Empty if this caller has no such debit.
      *
      * @param afterTxId the last key of the previous page; null for the first page
      * @param limit the most entries to return, at least 1
@@ -129,7 +129,7 @@ public final class Bookkeeper {
     }
 
     private static BookingResult keyConflict(EntryRequest request) {
-        return new BookingResult.Refused(new Refusal(
+        return new BookingResult.Rejected(new Rejection(
                 Reason.IDEMPOTENCY_KEY_CONFLICT,
                 "Idempotency-Key " + request.key().txId()
                         + " was used for another operation, account, amount, currency or ref_tx; use a new key for a new"
@@ -145,7 +145,7 @@ public final class Bookkeeper {
         record InProgress() implements BookingResult {}
 
         /** The request is invalid, or its key was used for a different request; nothing was booked or stored. */
-        record Refused(Refusal refusal) implements BookingResult {}
+        record Rejected(Rejection rejection) implements BookingResult {}
     }
 
     /** What came of an attempt to make a pending refund succeed or fail, or to take a paid refund back. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param currency ISO 4217
  * @param balanceMinor the wallet's balance right after this entry
  * @param refundedMinor for a refund, the amount that it paid into the wallet; for a debit, the amount refunded so far (0 in the response to
- *     the debit, current in look-ups)
+ *     the debit, current in lookups)
  * @param replayed true if an earlier request stored this result
  */
 public record EntryResult(

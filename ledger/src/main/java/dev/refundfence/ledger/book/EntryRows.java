@@ -141,7 +141,7 @@ final class EntryRows {
 
     /**
      * Whether the entry exists, read without a lock. A stale "no" is harmless: a refund then calls {@link #insertTombstone}, which fails on
-     * the primary key, and a settlement is refused and can be sent again.
+     * the primary key, and a settlement is rejected and can be sent again.
      */
     boolean exists(EntryKey key) {
         return sql.fetchExists(WALLET_TX, hasKey(key));

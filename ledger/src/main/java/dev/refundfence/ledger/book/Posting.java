@@ -2,14 +2,14 @@ package dev.refundfence.ledger.book;
 
 import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import java.util.Optional;
 import org.jooq.DSLContext;
 
 /**
  * Executes one debit, refund or settlement inside one transaction, and stores it as a row (its entry). To avoid deadlocks, rows are always
- * locked in this order: the request's own entry, the debit, the wallet. After a {@link BookingResult.Refused} the entry is still inserted,
+ * locked in this order: the request's own entry, the debit, the wallet. After a {@link BookingResult.Rejected} the entry is still inserted,
  * so the transaction must be rolled back.
  */
 final class Posting {
@@ -42,9 +42,9 @@ final class Posting {
 
     private BookingResult postDebit() {
         Optional<Wallet> wallet = lockWallet();
-        Optional<Refusal> refusal = refuseUnlessMatchingWallet(wallet);
-        if (refusal.isPresent()) {
-            return new BookingResult.Refused(refusal.get());
+        Optional<Rejection> rejection = rejectUnlessMatchingWallet(wallet);
+        if (rejection.isPresent()) {
+            return new BookingResult.Rejected(rejection.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
         Status status = Rules.debitStatus(balance, movement.amountMinor());
@@ -57,9 +57,9 @@ final class Posting {
 
     private BookingResult refundExistingDebit(EntryKey debitKey, RefundTiming timing) {
         StoredEntry debit = entries.lock(debitKey);
-        Optional<Refusal> refusal = Rules.refuseUnlessMatchingDebit(debit, movement);
-        if (refusal.isPresent()) {
-            return new BookingResult.Refused(refusal.get());
+        Optional<Rejection> rejection = Rules.rejectUnlessMatchingDebit(debit, movement);
+        if (rejection.isPresent()) {
+            return new BookingResult.Rejected(rejection.get());
         }
         // The wallet needs no check: it existed with this currency when the debit was stored, and wallets are never
         // deleted.
@@ -89,9 +89,9 @@ final class Posting {
     private BookingResult cancelMissingDebit(EntryKey debitKey) {
         entries.insertTombstone(debitKey, movement);
         Optional<Wallet> wallet = lockWallet();
-        Optional<Refusal> refusal = refuseUnlessMatchingWallet(wallet);
-        if (refusal.isPresent()) {
-            return new BookingResult.Refused(refusal.get());
+        Optional<Rejection> rejection = rejectUnlessMatchingWallet(wallet);
+        if (rejection.isPresent()) {
+            return new BookingResult.Rejected(rejection.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
         entries.writeFirstResult(debitKey, Cause.TOMBSTONE, cancelledDebitResult(debitKey, balance));
@@ -103,12 +103,12 @@ final class Posting {
         EntryRows entries = new EntryRows(sql);
         EntryKey debitKey = request.key().withTxId(request.refTx());
         if (!entries.exists(debitKey)) {
-            return new BookingResult.Refused(Rules.refuseUnknownDebit(debitKey));
+            return new BookingResult.Rejected(Rules.rejectUnknownDebit(debitKey));
         }
         StoredEntry debit = entries.lock(debitKey);
-        Optional<Refusal> refusal = Rules.refuseUnlessDebit(debit);
-        if (refusal.isPresent()) {
-            return new BookingResult.Refused(refusal.get());
+        Optional<Rejection> rejection = Rules.rejectUnlessDebit(debit);
+        if (rejection.isPresent()) {
+            return new BookingResult.Rejected(rejection.get());
         }
         Posting posting = new Posting(sql, request, debit.movement());
         // The wallet is locked although nothing moves, so that the reported balance is the one right after this entry.
@@ -124,16 +124,16 @@ final class Posting {
         return wallets.lock(request.key().caller(), movement.accountId());
     }
 
-    private Optional<Refusal> refuseUnlessMatchingWallet(Optional<Wallet> wallet) {
+    private Optional<Rejection> rejectUnlessMatchingWallet(Optional<Wallet> wallet) {
         if (wallet.isEmpty()) {
-            return Optional.of(new Refusal(
+            return Optional.of(new Rejection(
                     Reason.ACCOUNT_UNKNOWN,
                     "account_id " + movement.accountId() + " is not a wallet of this caller; create it first"));
         }
         String currency = wallet.get().currency();
         return currency.equals(movement.currency())
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(new Rejection(
                         Reason.CURRENCY_MISMATCH,
                         "account_id " + movement.accountId() + " is in " + currency + "; send that currency"));
     }

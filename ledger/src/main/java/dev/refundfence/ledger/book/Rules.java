@@ -4,7 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.ledger.book.Bookkeeper.ChangeResult.NotAppliedReason;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.RefundChange.Transition;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import java.util.Currency;
 import java.util.Optional;
@@ -22,9 +22,9 @@ final class Rules {
 
     private Rules() {}
 
-    static Optional<Refusal> validate(EntryRequest request) {
+    static Optional<Rejection> validate(EntryRequest request) {
         if (request.key().txId().equals(request.referencedDebit())) {
-            return refuse(
+            return reject(
                     Reason.REF_TX_INVALID, "ref_tx is the request's own Idempotency-Key; give the request its own key");
         }
         return switch (request) {
@@ -34,22 +34,22 @@ final class Rules {
         };
     }
 
-    private static Optional<Refusal> validate(Movement movement) {
+    private static Optional<Rejection> validate(Movement movement) {
         if (!CURRENCIES_WITH_MINOR_UNIT.contains(movement.currency())) {
             return unknownCurrency();
         }
         if (movement.amountMinor() < 1 || movement.amountMinor() > Money.MAX_MINOR) {
-            return refuse(Reason.AMOUNT_INVALID, "amount_minor must be from 1 to " + Money.MAX_MINOR + " minor units");
+            return reject(Reason.AMOUNT_INVALID, "amount_minor must be from 1 to " + Money.MAX_MINOR + " minor units");
         }
         return Optional.empty();
     }
 
-    static Optional<Refusal> validate(OpenRequest opening) {
+    static Optional<Rejection> validate(OpenRequest opening) {
         if (!CURRENCIES_WITH_MINOR_UNIT.contains(opening.currency())) {
             return unknownCurrency();
         }
         if (opening.balanceMinor() < 0 || opening.balanceMinor() > Money.MAX_MINOR) {
-            return refuse(Reason.AMOUNT_INVALID, "balance_minor must be from 0 to " + Money.MAX_MINOR + " minor units");
+            return reject(Reason.AMOUNT_INVALID, "balance_minor must be from 0 to " + Money.MAX_MINOR + " minor units");
         }
         return Optional.empty();
     }
@@ -101,36 +101,36 @@ final class Rules {
         return balanceMinor + balanceChange < 0 ? Optional.of(NotAppliedReason.BALANCE_TOO_LOW) : Optional.empty();
     }
 
-    /** Refuses a refund unless it references a debit of the same wallet and currency. */
-    static Optional<Refusal> refuseUnlessMatchingDebit(StoredEntry referenced, Movement refund) {
+    /** Rejects a refund unless it references a debit of the same wallet and currency. */
+    static Optional<Rejection> rejectUnlessMatchingDebit(StoredEntry referenced, Movement refund) {
         String reference = describeReference(referenced.key());
         Movement debit = referenced.movement();
         if (referenced.op() != Op.DEBIT) {
-            return refuseUnlessDebit(referenced);
+            return rejectUnlessDebit(referenced);
         }
         if (!debit.accountId().equals(refund.accountId())) {
-            return refuse(
+            return reject(
                     Reason.ACCOUNT_MISMATCH, reference + " belongs to another account; send the debit's account_id");
         }
         if (!debit.currency().equals(refund.currency())) {
-            return refuse(Reason.CURRENCY_MISMATCH, reference + " is in " + debit.currency() + "; send that currency");
+            return reject(Reason.CURRENCY_MISMATCH, reference + " is in " + debit.currency() + "; send that currency");
         }
         return Optional.empty();
     }
 
-    static Optional<Refusal> refuseUnlessDebit(StoredEntry referenced) {
+    static Optional<Rejection> rejectUnlessDebit(StoredEntry referenced) {
         return referenced.op() == Op.DEBIT
                 ? Optional.empty()
-                : refuse(
+                : reject(
                         Reason.REF_TX_INVALID, describeReference(referenced.key()) + " is not a debit; name the debit");
     }
 
     /**
-     * Refuses a settlement whose debit is unknown. The refusal is not stored under the settlement's idempotency key, because the debit may
+     * Rejects a settlement whose debit is unknown. The rejection is not stored under the settlement's idempotency key, because the debit may
      * still arrive and the settlement can then be repeated.
      */
-    static Refusal refuseUnknownDebit(EntryKey debit) {
-        return new Refusal(
+    static Rejection rejectUnknownDebit(EntryKey debit) {
+        return new Rejection(
                 Reason.REF_TX_UNKNOWN,
                 describeReference(debit)
                         + " is not a known debit of this caller; send the debit, then repeat this request");
@@ -140,11 +140,11 @@ final class Rules {
         return "ref_tx " + debit.txId();
     }
 
-    private static Optional<Refusal> unknownCurrency() {
-        return refuse(Reason.CURRENCY_INVALID, "currency must be an ISO 4217 code with a minor unit, such as TWD");
+    private static Optional<Rejection> unknownCurrency() {
+        return reject(Reason.CURRENCY_INVALID, "currency must be an ISO 4217 code with a minor unit, such as TWD");
     }
 
-    private static Optional<Refusal> refuse(Reason reason, String detail) {
-        return Optional.of(new Refusal(reason, detail));
+    private static Optional<Rejection> reject(Reason reason, String detail) {
+        return Optional.of(new Rejection(reason, detail));
     }
 }

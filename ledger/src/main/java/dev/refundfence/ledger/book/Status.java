@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.book;
 
-/** The result of a debit, refund or settlement (an entry). Refusals are stored too, so a repeated request gets the same refusal. */
+/** The result of a debit, refund or settlement (an entry). Rejections are stored too, so a repeated request gets the same rejection. */
 public enum Status {
     /**
      * A refund that is accepted but not paid yet: its amount counts against the debit's refundable amount, and no balance has changed. A

@@ -22,9 +22,9 @@ public final class Wallets {
      * @throws CommitUnknownException if the COMMIT was not acknowledged; a retry is safe
      */
     public OpenResult open(OpenRequest opening) {
-        Optional<Refusal> invalid = Rules.validate(opening);
+        Optional<Rejection> invalid = Rules.validate(opening);
         if (invalid.isPresent()) {
-            return new OpenResult.Refused(invalid.get());
+            return new OpenResult.Rejected(invalid.get());
         }
         try {
             return transactions.write(sql -> create(sql, opening));
@@ -52,8 +52,8 @@ public final class Wallets {
         String difference = existing.currency().equals(opening.currency())
                 ? "with another opening balance"
                 : "in " + existing.currency();
-        return new OpenResult.Refused(new Refusal(
-                Refusal.Reason.WALLET_CONFLICT,
+        return new OpenResult.Rejected(new Rejection(
+                Rejection.Reason.WALLET_CONFLICT,
                 "account_id " + existing.accountId() + " was created " + difference
                         + "; repeat the first request unchanged, or choose another account_id"));
     }
@@ -69,6 +69,6 @@ public final class Wallets {
         record AlreadyExists(Wallet wallet) implements OpenResult {}
 
         /** The request is invalid, or the wallet exists with another currency or opening balance. */
-        record Refused(Refusal refusal) implements OpenResult {}
+        record Rejected(Rejection rejection) implements OpenResult {}
     }
 }

@@ -203,7 +203,7 @@ public final class WebhookEvents {
         }
         return switch (answer.status()) {
             case OK -> Optional.of("refund.succeeded");
-            // The refund was refused, failed or was reversed after success; the event's status field says which.
+            // The refund was rejected, failed or was reversed after success; the event's status field says which.
             case FAILED, RETURNED, NOTHING_TO_REFUND, EXCEEDS_REFUNDABLE, ALREADY_SETTLED ->
                 Optional.of("refund.failed");
             // No event yet: one is queued when the refund succeeds or fails.

@@ -11,7 +11,7 @@ import dev.refundfence.ledger.book.EntryRequest;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.RefundTiming;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.Status;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The endpoints that debit a wallet, refund a debit or make a debit final. A stored result, even a refusal such as insufficient funds, has
+ * The endpoints that debit a wallet, refund a debit or make a debit final. A stored result, even a rejection such as insufficient funds, has
  * status 200 (202 while pending), and a repeated request gets it again.
  */
 @RestController
@@ -102,7 +102,7 @@ class BookController {
                         Reason.REQUEST_IN_PROGRESS,
                         "another request with Idempotency-Key " + request.key().txId()
                                 + " is being executed; send the same request again to get its result");
-            case BookingResult.Refused refused -> throw refused.refusal().toException();
+            case BookingResult.Rejected rejected -> throw rejected.rejection().toException();
         };
     }
 }

@@ -5,7 +5,7 @@ import dev.refundfence.http.ProblemResponses;
 import dev.refundfence.http.ProblemWriter;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import jakarta.servlet.http.HttpServletResponse;

@@ -42,7 +42,7 @@ class WalletsController {
             case OpenResult.NewlyOpened created ->
                 Created.at("/ledger/v1/wallets/" + account).body(created.wallet());
             case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
-            case OpenResult.Refused refused -> throw refused.refusal().toException();
+            case OpenResult.Rejected rejected -> throw rejected.rejection().toException();
         };
     }
 

@@ -8,7 +8,7 @@ import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.http.LedgerClient;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,9 +26,9 @@ class ArticleNumbersTest {
         return caller.get("/ledger/v1/wallets/w").number("balance_minor");
     }
 
-    private static boolean replayed(Reply reply) {
-        assertThat(reply.status()).isEqualTo(200);
-        return reply.body().path("replayed").asBoolean();
+    private static boolean replayed(Response response) {
+        assertThat(response.status()).isEqualTo(200);
+        return response.body().path("replayed").asBoolean();
     }
 
     @Test
@@ -68,9 +68,9 @@ class ArticleNumbersTest {
     void second_of_two_sessions_waits_for_the_first_one_s_commit_and_the_balance_is_900() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
             sessions.hold("SELECT * FROM wallets WHERE caller = '" + caller.caller() + "' FOR UPDATE");
-            CompletableFuture<Reply> first = inBackground(() -> caller.debit("pay-1", 100));
+            CompletableFuture<Response> first = inBackground(() -> caller.debit("pay-1", 100));
             sessions.awaitSessionsIn("from `wallets`", 1);
-            CompletableFuture<Reply> second = inBackground(() -> caller.debit("pay-1", 100));
+            CompletableFuture<Response> second = inBackground(() -> caller.debit("pay-1", 100));
             sessions.awaitSessionsIn("insert into `wallet_tx`", 1);
             sessions.rollBack();
             assertThat(replayed(result(first))).isFalse();
@@ -98,7 +98,7 @@ class ArticleNumbersTest {
         ledger.book()
                 .bookOnce(
                         new EntryRequest.Refund(refund, "pay-1", new Movement("w", 100, "TWD")), RefundTiming.PENDING);
-        Reply pending = caller.refund("refund-1", "pay-1", 100);
+        Response pending = caller.refund("refund-1", "pay-1", 100);
         assertThat(pending.status()).isEqualTo(202);
         assertThat(pending.text("status")).isEqualTo("PENDING");
         assertThat(caller.get("/ledger/v1/transactions/refund-1").status()).isEqualTo(200);
@@ -112,9 +112,9 @@ class ArticleNumbersTest {
     void key_that_another_request_holds_too_long_is_in_progress_and_can_be_retried() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
             sessions.holdKey(caller.caller(), "pay-1");
-            Reply reply = caller.debit("pay-1", 100);
-            assertThat(reply.status()).isEqualTo(409);
-            assertThat(reply.code()).isEqualTo("request_in_progress");
+            Response response = caller.debit("pay-1", 100);
+            assertThat(response.status()).isEqualTo(409);
+            assertThat(response.code()).isEqualTo("request_in_progress");
         }
         assertThat(replayed(caller.debit("pay-1", 100))).isFalse();
         assertThat(balance()).isEqualTo(900);

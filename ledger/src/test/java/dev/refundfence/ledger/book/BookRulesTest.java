@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import dev.refundfence.ledger.book.Wallets.OpenResult;
 import java.util.List;
@@ -34,18 +34,18 @@ class BookRulesTest {
     }
 
     @Test
-    void refused_debit_is_replayed_whatever_the_balance_is_by_then() {
+    void rejected_debit_is_replayed_whatever_the_balance_is_by_then() {
         Shop shop = shop(500);
         shop.book(shop.debit("pay-1", 500));
-        EntryResult refused = shop.book(shop.debit("pay-2", 100));
+        EntryResult rejected = shop.book(shop.debit("pay-2", 100));
         shop.book(shop.refund("refund-1", "pay-1", 500));
-        assertThat(refused.status()).isEqualTo(Status.INSUFFICIENT_FUNDS);
-        assertThat(shop.book(shop.debit("pay-2", 100))).isEqualTo(refused.asReplay());
+        assertThat(rejected.status()).isEqualTo(Status.INSUFFICIENT_FUNDS);
+        assertThat(shop.book(shop.debit("pay-2", 100))).isEqualTo(rejected.asReplay());
         assertThat(shop.balance()).isEqualTo(500);
     }
 
     @Test
-    void same_key_with_any_other_field_is_refused_and_books_nothing() {
+    void same_key_with_any_other_field_is_rejected_and_books_nothing() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 1000);
         shop.book(shop.debit("pay-1", 300));
@@ -55,18 +55,18 @@ class BookRulesTest {
                         shop.refund("pay-1", "pay-0", 300),
                         new EntryRequest.Debit(shop.key("pay-1"), new Movement("other", 300, "TWD")),
                         new EntryRequest.Debit(shop.key("pay-1"), new Movement(Shop.WALLET, 300, "USD")))
-                .forEach(other -> assertThat(shop.refusal(other)).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT));
+                .forEach(other -> assertThat(shop.rejection(other)).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT));
         assertThat(shop.balance()).isEqualTo(700);
         assertThat(ledger.book().find(shop.key("pay-0"))).isEmpty();
     }
 
     @Test
-    void refund_key_with_another_debit_is_refused() {
+    void refund_key_with_another_debit_is_rejected() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
         shop.book(shop.debit("pay-2", 300));
         shop.book(shop.refund("refund-1", "pay-1", 100));
-        assertThat(shop.refusal(shop.refund("refund-1", "pay-2", 100))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
+        assertThat(shop.rejection(shop.refund("refund-1", "pay-2", 100))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
         assertThat(shop.balance()).isEqualTo(500);
     }
 
@@ -121,17 +121,17 @@ class BookRulesTest {
     }
 
     @Test
-    void refused_refund_is_stored_and_replayed() {
+    void rejected_refund_is_stored_and_replayed() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
-        EntryResult refused = shop.book(shop.refund("refund-1", "pay-1", 501));
-        assertThat(refused.refundedMinor()).isZero();
-        assertThat(shop.book(shop.refund("refund-1", "pay-1", 501))).isEqualTo(refused.asReplay());
-        assertThat(shop.refusal(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
+        EntryResult rejected = shop.book(shop.refund("refund-1", "pay-1", 501));
+        assertThat(rejected.refundedMinor()).isZero();
+        assertThat(shop.book(shop.refund("refund-1", "pay-1", 501))).isEqualTo(rejected.asReplay());
+        assertThat(shop.rejection(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
     }
 
     @Test
-    void refund_of_a_refused_debit_has_nothing_to_refund() {
+    void refund_of_a_rejected_debit_has_nothing_to_refund() {
         Shop shop = shop(100);
         shop.book(shop.debit("pay-1", 500));
         assertThat(shop.status(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Status.NOTHING_TO_REFUND);
@@ -163,23 +163,23 @@ class BookRulesTest {
     }
 
     @Test
-    void refund_under_the_key_of_a_cancelled_debit_is_refused() {
+    void refund_under_the_key_of_a_cancelled_debit_is_rejected() {
         Shop shop = shop(1000);
         shop.book(shop.refund("refund-1", "pay-1", 300));
-        assertThat(shop.refusal(shop.refund("pay-1", "pay-0", 300))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
+        assertThat(shop.rejection(shop.refund("pay-1", "pay-0", 300))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
     }
 
     @Test
-    void refund_that_does_not_fit_its_debit_is_refused_and_leaves_its_key_free() {
+    void refund_that_does_not_fit_its_debit_is_rejected_and_leaves_its_key_free() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 0);
         shop.book(shop.debit("pay-1", 300));
         shop.book(shop.refund("refund-0", "pay-1", 1));
-        assertThat(shop.refusal(refund(shop, "pay-1", new Movement("other", 100, "TWD"))))
+        assertThat(shop.rejection(refund(shop, "pay-1", new Movement("other", 100, "TWD"))))
                 .isEqualTo(Reason.ACCOUNT_MISMATCH);
-        assertThat(shop.refusal(refund(shop, "pay-1", new Movement(Shop.WALLET, 100, "USD"))))
+        assertThat(shop.rejection(refund(shop, "pay-1", new Movement(Shop.WALLET, 100, "USD"))))
                 .isEqualTo(Reason.CURRENCY_MISMATCH);
-        assertThat(shop.refusal(refund(shop, "refund-0", new Movement(Shop.WALLET, 100, "TWD"))))
+        assertThat(shop.rejection(refund(shop, "refund-0", new Movement(Shop.WALLET, 100, "TWD"))))
                 .isEqualTo(Reason.REF_TX_INVALID);
         assertThat(shop.book(refund(shop, "pay-1", new Movement(Shop.WALLET, 100, "TWD")))
                         .replayed())
@@ -191,18 +191,18 @@ class BookRulesTest {
         Shop shop = shop(1000);
         Movement nowhere = new Movement("nowhere", 100, "TWD");
         Movement dollars = new Movement(Shop.WALLET, 100, "USD");
-        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), nowhere)))
+        assertThat(shop.rejection(new EntryRequest.Debit(shop.key("pay-1"), nowhere)))
                 .isEqualTo(Reason.ACCOUNT_UNKNOWN);
-        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), dollars)))
+        assertThat(shop.rejection(new EntryRequest.Debit(shop.key("pay-1"), dollars)))
                 .isEqualTo(Reason.CURRENCY_MISMATCH);
-        assertThat(shop.refusal(refund(shop, "pay-1", nowhere))).isEqualTo(Reason.ACCOUNT_UNKNOWN);
-        assertThat(shop.refusal(refund(shop, "pay-1", dollars))).isEqualTo(Reason.CURRENCY_MISMATCH);
+        assertThat(shop.rejection(refund(shop, "pay-1", nowhere))).isEqualTo(Reason.ACCOUNT_UNKNOWN);
+        assertThat(shop.rejection(refund(shop, "pay-1", dollars))).isEqualTo(Reason.CURRENCY_MISMATCH);
         assertThat(ledger.book().find(shop.key("pay-1"))).isEmpty();
         assertThat(ledger.book().find(shop.key("refund-1"))).isEmpty();
     }
 
     @Test
-    void look_up_returns_the_stored_result_with_the_current_refunded_amount() {
+    void lookup_returns_the_stored_result_with_the_current_refunded_amount() {
         Shop shop = shop(1000);
         EntryResult debit = shop.book(shop.debit("pay-1", 500));
         EntryResult refund = shop.book(shop.refund("refund-1", "pay-1", 200));
@@ -212,7 +212,7 @@ class BookRulesTest {
     }
 
     @Test
-    void refunds_of_a_debit_are_listed_by_key_page_by_page_refused_ones_included() {
+    void refunds_of_a_debit_are_listed_by_key_page_by_page_rejected_ones_included() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
         List.of("b", "a", "c").forEach(key -> shop.book(shop.refund(key, "pay-1", 400)));
@@ -240,17 +240,17 @@ class BookRulesTest {
     }
 
     @Test
-    void wallet_is_opened_once_and_a_different_opening_is_refused() {
+    void wallet_is_opened_once_and_a_different_opening_is_rejected() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
         assertThat(open(shop, "TWD", 1000))
                 .isEqualTo(new OpenResult.AlreadyExists(new Wallet(Shop.WALLET, "TWD", 700)));
         assertThat(open(shop, "USD", 1000))
-                .hasFieldOrPropertyWithValue("refusal.reason", Refusal.Reason.WALLET_CONFLICT);
+                .hasFieldOrPropertyWithValue("rejection.reason", Rejection.Reason.WALLET_CONFLICT);
         assertThat(open(shop, "TWD", 700))
-                .hasFieldOrPropertyWithValue("refusal.reason", Refusal.Reason.WALLET_CONFLICT);
-        assertThat(open(shop, "ABC", 1000)).isInstanceOf(OpenResult.Refused.class);
-        assertThat(open(shop, "TWD", -1)).isInstanceOf(OpenResult.Refused.class);
+                .hasFieldOrPropertyWithValue("rejection.reason", Rejection.Reason.WALLET_CONFLICT);
+        assertThat(open(shop, "ABC", 1000)).isInstanceOf(OpenResult.Rejected.class);
+        assertThat(open(shop, "TWD", -1)).isInstanceOf(OpenResult.Rejected.class);
         assertThat(shop.balance()).isEqualTo(700);
     }
 

@@ -34,7 +34,7 @@ class EventWritingTest {
     @Test
     void invalid_refund_leaves_no_event() {
         shop.book(shop.debit("pay-1", 500));
-        shop.refusal(new EntryRequest.Refund(shop.key("refund-1"), "pay-1", new Movement(Shop.WALLET, 300, "USD")));
+        shop.rejection(new EntryRequest.Refund(shop.key("refund-1"), "pay-1", new Movement(Shop.WALLET, 300, "USD")));
         assertThat(due()).isZero();
     }
 

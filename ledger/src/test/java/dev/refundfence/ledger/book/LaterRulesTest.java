@@ -8,7 +8,7 @@ import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
 import dev.refundfence.ledger.book.Bookkeeper.ChangeResult.NotAppliedReason;
 import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.RefundChange.Transition;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import java.util.List;
 import java.util.function.Consumer;
@@ -65,10 +65,10 @@ class LaterRulesTest {
     void settled_debit_answers_a_refund_already_settled_and_that_is_replayed() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
-        EntryResult refused = shop.book(shop.refund("refund-1", "pay-1", 100));
-        assertThat(refused.status()).isEqualTo(Status.ALREADY_SETTLED);
-        assertThat(refused.refundedMinor()).isZero();
-        assertThat(shop.book(shop.refund("refund-1", "pay-1", 100))).isEqualTo(refused.asReplay());
+        EntryResult rejected = shop.book(shop.refund("refund-1", "pay-1", 100));
+        assertThat(rejected.status()).isEqualTo(Status.ALREADY_SETTLED);
+        assertThat(rejected.refundedMinor()).isZero();
+        assertThat(shop.book(shop.refund("refund-1", "pay-1", 100))).isEqualTo(rejected.asReplay());
         assertThat(shop.balance()).isEqualTo(500);
     }
 
@@ -76,10 +76,10 @@ class LaterRulesTest {
     void debit_that_was_refunded_at_all_answers_a_settlement_already_refunded_and_that_is_replayed() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 1));
-        EntryResult refused = shop.book(shop.settlement("settle-1", "pay-1"));
-        assertThat(refused.status()).isEqualTo(Status.ALREADY_REFUNDED);
+        EntryResult rejected = shop.book(shop.settlement("settle-1", "pay-1"));
+        assertThat(rejected.status()).isEqualTo(Status.ALREADY_REFUNDED);
         shop.returnRefund("refund-1");
-        assertThat(shop.book(shop.settlement("settle-1", "pay-1"))).isEqualTo(refused.asReplay());
+        assertThat(shop.book(shop.settlement("settle-1", "pay-1"))).isEqualTo(rejected.asReplay());
         assertThat(shop.status(shop.settlement("settle-2", "pay-1"))).isEqualTo(Status.OK);
     }
 
@@ -104,28 +104,28 @@ class LaterRulesTest {
     }
 
     @Test
-    void settlement_before_its_debit_is_refused_and_leaves_its_key_and_the_debit_s_free() {
+    void settlement_before_its_debit_is_rejected_and_leaves_its_key_and_the_debit_s_free() {
         Shop shop = shop();
-        assertThat(shop.refusal(shop.settlement("settle-2", "pay-2"))).isEqualTo(Reason.REF_TX_UNKNOWN);
+        assertThat(shop.rejection(shop.settlement("settle-2", "pay-2"))).isEqualTo(Reason.REF_TX_UNKNOWN);
         assertThat(shop.status(shop.debit("pay-2", 100))).isEqualTo(Status.OK);
         assertThat(shop.status(shop.settlement("settle-2", "pay-2"))).isEqualTo(Status.OK);
     }
 
     @Test
-    void settlement_that_names_no_debit_or_itself_is_refused() {
+    void settlement_that_names_no_debit_or_itself_is_rejected() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 100));
-        assertThat(shop.refusal(shop.settlement("settle-1", "refund-1"))).isEqualTo(Reason.REF_TX_INVALID);
-        assertThat(shop.refusal(shop.settlement("settle-1", "settle-1"))).isEqualTo(Reason.REF_TX_INVALID);
+        assertThat(shop.rejection(shop.settlement("settle-1", "refund-1"))).isEqualTo(Reason.REF_TX_INVALID);
+        assertThat(shop.rejection(shop.settlement("settle-1", "settle-1"))).isEqualTo(Reason.REF_TX_INVALID);
     }
 
     @Test
     void key_of_a_settlement_means_one_debit_even_if_the_other_has_not_come() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
-        assertThat(shop.refusal(shop.settlement("settle-1", "pay-2"))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
-        assertThat(shop.refusal(shop.debit("settle-1", 500))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
-        assertThat(shop.refusal(shop.refund("refund-1", "settle-1", 500))).isEqualTo(Reason.REF_TX_INVALID);
+        assertThat(shop.rejection(shop.settlement("settle-1", "pay-2"))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
+        assertThat(shop.rejection(shop.debit("settle-1", 500))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
+        assertThat(shop.rejection(shop.refund("refund-1", "settle-1", 500))).isEqualTo(Reason.REF_TX_INVALID);
     }
 
     @Test

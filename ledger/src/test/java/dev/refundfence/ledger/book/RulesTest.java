@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.book.EntryRequest.Movement;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.StoredEntry.Totals;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -91,6 +91,6 @@ class RulesTest {
     }
 
     private static Optional<Reason> reason(EntryRequest request) {
-        return Rules.validate(request).map(Refusal::reason);
+        return Rules.validate(request).map(Rejection::reason);
     }
 }

@@ -58,7 +58,7 @@ class SchemaRulesTest {
                 "amount_minor = 1000000000000001        | settle   | amount_in_range",
                 "ref_tx = NULL                          | settle   | only_debits_stand_alone"
             })
-    void row_that_the_tables_of_states_do_not_allow_is_refused(String change, String txId, String constraint)
+    void row_that_the_tables_of_states_do_not_allow_is_rejected(String change, String txId, String constraint)
             throws SQLException {
         Shop shop = shopWithSampleEntries();
         try (Connection session = ledger.session();

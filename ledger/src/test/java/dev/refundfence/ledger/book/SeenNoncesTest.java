@@ -24,7 +24,7 @@ class SeenNoncesTest {
     private final String caller = TestLedger.unconfiguredCaller();
 
     @Test
-    void nonce_within_the_horizon_stays_refused_and_an_older_one_is_forgotten() throws SQLException {
+    void nonce_within_the_horizon_stays_rejected_and_an_older_one_is_forgotten() throws SQLException {
         seen("young", 200);
         seen("old", 400);
         assertThat(nonces.prune(HORIZON)).isPositive();

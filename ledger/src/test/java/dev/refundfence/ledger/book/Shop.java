@@ -7,7 +7,7 @@ import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
 import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
 import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
-import dev.refundfence.ledger.book.Refusal.Reason;
+import dev.refundfence.ledger.book.Rejection.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import dev.refundfence.ledger.book.Wallets.OpenResult;
 
@@ -74,10 +74,10 @@ record Shop(TestLedger ledger, String caller) {
         return book(request).status();
     }
 
-    Reason refusal(EntryRequest request) {
+    Reason rejection(EntryRequest request) {
         BookingResult booked = ledger.book().bookOnce(request);
-        assertThat(booked).isInstanceOf(BookingResult.Refused.class);
-        return ((BookingResult.Refused) booked).refusal().reason();
+        assertThat(booked).isInstanceOf(BookingResult.Rejected.class);
+        return ((BookingResult.Rejected) booked).rejection().reason();
     }
 
     /** Asserts that the audit finds no difference in this caller's books. */

@@ -21,17 +21,17 @@ class StateTableTest {
 
     @ParameterizedTest
     @EnumSource(Cause.class)
-    void change_of_an_entry_that_has_no_row_is_refused_by_state_and_cause(Cause cause) {
-        assertRefusesAllOthers(StateTable.ENTRIES, Status.values(), cause);
+    void change_of_an_entry_that_has_no_row_is_rejected_by_state_and_cause(Cause cause) {
+        assertRejectsAllOthers(StateTable.ENTRIES, Status.values(), cause);
     }
 
     @ParameterizedTest
     @EnumSource(Cause.class)
-    void change_of_a_debit_that_has_no_row_is_refused_by_state_and_cause(Cause cause) {
-        assertRefusesAllOthers(StateTable.DEBITS, DebitState.values(), cause);
+    void change_of_a_debit_that_has_no_row_is_rejected_by_state_and_cause(Cause cause) {
+        assertRejectsAllOthers(StateTable.DEBITS, DebitState.values(), cause);
     }
 
-    private static <S> void assertRefusesAllOthers(StateTable<S> table, S[] states, Cause cause) {
+    private static <S> void assertRejectsAllOthers(StateTable<S> table, S[] states, Cause cause) {
         for (S from : states) {
             for (S to : states) {
                 if (table.allowedChanges().contains(new AllowedChange<>(from, cause, to))) {
@@ -52,7 +52,7 @@ class StateTableTest {
     }
 
     @Test
-    void duplicate_row_is_refused() {
+    void duplicate_row_is_rejected() {
         AllowedChange<DebitState> row = new AllowedChange<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED);
         assertThatThrownBy(() -> new StateTable<>("a debit", List.of(row, row)))
                 .isInstanceOf(IllegalStateException.class)
@@ -76,7 +76,7 @@ class StateTableTest {
                 .containsAll(EnumSet.allOf(Cause.class));
     }
 
-    /** Refusals and settlements are final. */
+    /** Rejections and settlements are final. */
     @Test
     void only_pending_and_booked_refunds_change_again_and_nothing_leads_out_of_settled() {
         assertThat(left(StateTable.ENTRIES)).containsExactlyInAnyOrder(Status.PENDING, Status.OK);

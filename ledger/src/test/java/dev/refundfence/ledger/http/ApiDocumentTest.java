@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Refusal.Reason;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.book.Rejection.Reason;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.net.http.HttpRequest;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +25,7 @@ class ApiDocumentTest {
     private final TestLedger ledger = TestLedger.shared();
     private final JsonNode document = get(ledger, "/v3/api-docs").body();
 
-    private static Reply get(TestLedger ledger, String path) {
+    private static Response get(TestLedger ledger, String path) {
         return LedgerClient.send(HttpRequest.newBuilder(ledger.at(path)));
     }
 

@@ -50,7 +50,7 @@ class IndependentClientTest {
         "nonce_again_on_the_same_path,     401 replayed_request",
         "same_nonce_on_another_path,       200 OK",
         "sent_again_under_a_new_signature, 200 OK",
-        "look_up_with_a_query,             200 -",
+        "lookup_with_a_query,             200 -",
         "changed_byte,                     401 signature_invalid",
         "missing_digest,                   401 signature_invalid",
         "dropped_digest,                   401 signature_invalid",

@@ -24,7 +24,7 @@ public record LedgerClient(Addressed ledger, String caller) {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** A response. */
-    public record Reply(int status, String type, HttpResponse<String> raw, JsonNode body) {
+    public record Response(int status, String type, HttpResponse<String> raw, JsonNode body) {
 
         public String text(String field) {
             return body.path(field).asString();
@@ -51,7 +51,7 @@ public record LedgerClient(Addressed ledger, String caller) {
     }
 
     /** Makes a wallet in TWD. */
-    public Reply open(String account, long balance) {
+    public Response open(String account, long balance) {
         return post(
                 "/ledger/v1/wallets",
                 null,
@@ -62,18 +62,18 @@ public record LedgerClient(Addressed ledger, String caller) {
         return get("/ledger/v1/wallets/" + account).number("balance_minor");
     }
 
-    public Reply debit(String key, long amount) {
+    public Response debit(String key, long amount) {
         return post(
                 "/ledger/v1/debits",
                 key,
                 "{\"account_id\":\"w\",\"amount_minor\":" + amount + ",\"currency\":\"TWD\"}");
     }
 
-    public Reply refund(String key, String refTx, long amount) {
+    public Response refund(String key, String refTx, long amount) {
         return post("/ledger/v1/refunds", key, refundBody(refTx, amount));
     }
 
-    public Reply settle(String key, String refTx) {
+    public Response settle(String key, String refTx) {
         return post("/ledger/v1/settlements", key, "{\"ref_tx\":\"" + refTx + "\"}");
     }
 
@@ -82,15 +82,15 @@ public record LedgerClient(Addressed ledger, String caller) {
                 + ",\"currency\":\"TWD\"}";
     }
 
-    public Reply post(String path, String key, String body) {
+    public Response post(String path, String key, String body) {
         return send(signed("POST", path, key, body));
     }
 
-    public Reply put(String path, String body) {
+    public Response put(String path, String body) {
         return send(signed("PUT", path, null, body));
     }
 
-    public Reply get(String path) {
+    public Response get(String path) {
         return send(signed("GET", path, null, ""));
     }
 
@@ -114,12 +114,13 @@ public record LedgerClient(Addressed ledger, String caller) {
         return TestLedger.signer(caller).sign(Signable.of(method, ledger.at(path), body, key));
     }
 
-    public static Reply send(HttpRequest.Builder request) {
+    public static Response send(HttpRequest.Builder request) {
         try {
             HttpResponse<String> raw = HTTP.send(request.build(), BodyHandlers.ofString());
             String type = raw.headers().firstValue("Content-Type").orElse("");
             boolean json = type.contains("json") && !raw.body().isEmpty();
-            return new Reply(raw.statusCode(), type, raw, json ? JSON.readTree(raw.body()) : JSON.createObjectNode());
+            return new Response(
+                    raw.statusCode(), type, raw, json ? JSON.readTree(raw.body()) : JSON.createObjectNode());
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         } catch (InterruptedException stopped) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,10 +18,10 @@ class LedgerHttpTest {
 
     @Test
     void debit_answers_everything_a_caller_needs_to_check() {
-        Reply reply = caller.debit("pay-1", 300);
-        assertThat(reply.status()).isEqualTo(200);
-        assertThat(reply.type()).isEqualTo("application/json");
-        assertThat(reply.raw().body())
+        Response response = caller.debit("pay-1", 300);
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.type()).isEqualTo("application/json");
+        assertThat(response.raw().body())
                 .isEqualTo("{\"op\":\"DEBIT\",\"status\":\"OK\",\"tx_id\":\"pay-1\",\"account_id\":\"w\","
                         + "\"amount_minor\":300,\"currency\":\"TWD\",\"balance_minor\":700,\"refunded_minor\":0,"
                         + "\"replayed\":false}");
@@ -30,25 +30,25 @@ class LedgerHttpTest {
     @Test
     void refund_answers_the_debit_that_it_refunded_and_what_it_moved() {
         caller.debit("pay-1", 300);
-        Reply reply = caller.refund("refund-1", "pay-1", 100);
-        assertThat(reply.status()).isEqualTo(200);
-        assertThat(reply.text("ref_tx")).isEqualTo("pay-1");
-        assertThat(reply.number("refunded_minor")).isEqualTo(100);
-        assertThat(reply.number("balance_minor")).isEqualTo(800);
+        Response response = caller.refund("refund-1", "pay-1", 100);
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.text("ref_tx")).isEqualTo("pay-1");
+        assertThat(response.number("refunded_minor")).isEqualTo(100);
+        assertThat(response.number("balance_minor")).isEqualTo(800);
     }
 
     @Test
     void same_request_again_is_answered_the_same_but_replayed() {
         String first = caller.debit("pay-1", 300).raw().body();
-        Reply again = caller.debit("pay-1", 300);
+        Response again = caller.debit("pay-1", 300);
         assertThat(again.status()).isEqualTo(200);
         assertThat(again.raw().body()).isEqualTo(first.replace("\"replayed\":false", "\"replayed\":true"));
     }
 
     @Test
-    void business_refusals_are_answers_with_200_and_are_replayed() {
+    void business_rejections_are_answers_with_200_and_are_replayed() {
         assertThat(caller.debit("pay-1", 5000).text("status")).isEqualTo("INSUFFICIENT_FUNDS");
-        Reply again = caller.debit("pay-1", 5000);
+        Response again = caller.debit("pay-1", 5000);
         assertThat(again.status()).isEqualTo(200);
         assertThat(again.text("status")).isEqualTo("INSUFFICIENT_FUNDS");
         assertThat(again.body().path("replayed").asBoolean()).isTrue();
@@ -57,7 +57,7 @@ class LedgerHttpTest {
 
     @Test
     void refund_before_its_debit_cancels_it() {
-        Reply refund = caller.refund("refund-1", "pay-1", 300);
+        Response refund = caller.refund("refund-1", "pay-1", 300);
         assertThat(refund.text("status")).isEqualTo("OK");
         assertThat(refund.number("refunded_minor")).isZero();
         assertThat(caller.debit("pay-1", 300).text("status")).isEqualTo("CANCELLED");
@@ -66,19 +66,19 @@ class LedgerHttpTest {
     @Test
     void same_key_with_another_meaning_is_a_conflict() {
         caller.debit("pay-1", 300);
-        Reply reply = caller.debit("pay-1", 301);
-        assertThat(reply.status()).isEqualTo(422);
-        assertThat(reply.type()).isEqualTo("application/problem+json");
-        assertThat(reply.code()).isEqualTo("idempotency_key_conflict");
-        assertThat(reply.number("status")).isEqualTo(422);
-        assertThat(reply.text("detail")).contains("pay-1");
+        Response response = caller.debit("pay-1", 301);
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.type()).isEqualTo("application/problem+json");
+        assertThat(response.code()).isEqualTo("idempotency_key_conflict");
+        assertThat(response.number("status")).isEqualTo(422);
+        assertThat(response.text("detail")).contains("pay-1");
     }
 
     @Test
     void transaction_is_looked_up_by_its_key() {
         caller.debit("pay-1", 300);
         caller.refund("refund-1", "pay-1", 100);
-        Reply refund = caller.get("/ledger/v1/transactions/refund-1");
+        Response refund = caller.get("/ledger/v1/transactions/refund-1");
         assertThat(refund.text("ref_tx")).isEqualTo("pay-1");
         assertThat(refund.number("amount_minor")).isEqualTo(100);
         assertThat(caller.get("/ledger/v1/transactions/pay-1").number("refunded_minor"))
@@ -97,10 +97,10 @@ class LedgerHttpTest {
     void refunds_of_a_debit_come_in_pages() {
         caller.debit("pay-1", 300);
         List.of("r1", "r2", "r3").forEach(key -> caller.refund(key, "pay-1", 150));
-        Reply first = caller.get("/ledger/v1/debits/pay-1/refunds?limit=2");
+        Response first = caller.get("/ledger/v1/debits/pay-1/refunds?limit=2");
         assertThat(first.body().path("items").size()).isEqualTo(2);
         assertThat(first.text("next_cursor")).isEqualTo("r2");
-        Reply last = caller.get("/ledger/v1/debits/pay-1/refunds?limit=2&cursor=r2");
+        Response last = caller.get("/ledger/v1/debits/pay-1/refunds?limit=2&cursor=r2");
         assertThat(last.body().path("items").path(0).path("status").asString()).isEqualTo("NOTHING_TO_REFUND");
         assertThat(last.body().has("next_cursor")).isFalse();
         assertThat(caller.get("/ledger/v1/debits/r1/refunds").code()).isEqualTo("not_found");
@@ -112,7 +112,7 @@ class LedgerHttpTest {
         String body = "{\"account_id\":\"w\",\"currency\":\"JPY\",\"balance_minor\":5}";
         assertThat(other.post("/ledger/v1/wallets", null, body).status()).isEqualTo(201);
         assertThat(other.post("/ledger/v1/wallets", null, body).status()).isEqualTo(200);
-        Reply differs = other.post("/ledger/v1/wallets", null, body.replace("JPY", "TWD"));
+        Response differs = other.post("/ledger/v1/wallets", null, body.replace("JPY", "TWD"));
         assertThat(differs.status()).isEqualTo(409);
         assertThat(differs.code()).isEqualTo("wallet_conflict");
         assertThat(other.get("/ledger/v1/wallets/w").raw().body())
@@ -133,11 +133,11 @@ class LedgerHttpTest {
     @Test
     void answer_is_json_whatever_the_caller_accepts_because_a_406_would_hide_a_booking() {
         String body = "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"}";
-        Reply reply = LedgerClient.send(caller.signed("POST", "/ledger/v1/debits", "pay-1", body)
+        Response response = LedgerClient.send(caller.signed("POST", "/ledger/v1/debits", "pay-1", body)
                 .header("Accept", "text/html")
                 .setHeader("Content-Type", "application/json;charset=UTF-8"));
-        assertThat(reply.status()).isEqualTo(200);
-        assertThat(reply.type()).isEqualTo("application/json");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.type()).isEqualTo("application/json");
     }
 
     @Test

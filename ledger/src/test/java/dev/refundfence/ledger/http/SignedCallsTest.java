@@ -3,7 +3,7 @@ package dev.refundfence.ledger.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -29,37 +29,37 @@ class SignedCallsTest {
         return caller.signed("POST", DEBITS, "pay-1", BODY);
     }
 
-    private static void refused(HttpRequest.Builder request, String code) {
-        Reply reply = LedgerClient.send(request);
-        assertThat(reply.status()).isEqualTo(401);
-        assertThat(reply.type()).isEqualTo("application/problem+json");
-        assertThat(reply.code()).isEqualTo(code);
-        assertThat(reply.text("detail")).isNotBlank();
+    private static void rejected(HttpRequest.Builder request, String code) {
+        Response response = LedgerClient.send(request);
+        assertThat(response.status()).isEqualTo(401);
+        assertThat(response.type()).isEqualTo("application/problem+json");
+        assertThat(response.code()).isEqualTo(code);
+        assertThat(response.text("detail")).isNotBlank();
     }
 
     @Test
-    void request_without_a_signature_is_refused() {
-        refused(HttpRequest.newBuilder(ledger.at("/ledger/v1/wallets/w")), "signature_missing");
+    void request_without_a_signature_is_rejected() {
+        rejected(HttpRequest.newBuilder(ledger.at("/ledger/v1/wallets/w")), "signature_missing");
         assertThat(balance()).isEqualTo(1000);
     }
 
     @Test
-    void changed_body_key_or_digest_is_refused_and_nothing_is_booked() {
-        refused(debit().POST(BodyPublishers.ofString(BODY.replace("300", "301"))), "signature_invalid");
-        refused(debit().setHeader("Idempotency-Key", "pay-2"), "signature_invalid");
-        refused(debit().setHeader("Content-Digest", "sha-256=:AAAA:"), "signature_invalid");
+    void changed_body_key_or_digest_is_rejected_and_nothing_is_booked() {
+        rejected(debit().POST(BodyPublishers.ofString(BODY.replace("300", "301"))), "signature_invalid");
+        rejected(debit().setHeader("Idempotency-Key", "pay-2"), "signature_invalid");
+        rejected(debit().setHeader("Content-Digest", "sha-256=:AAAA:"), "signature_invalid");
         assertThat(balance()).isEqualTo(1000);
     }
 
     @Test
-    void body_whose_digest_is_left_out_is_refused() {
+    void body_whose_digest_is_left_out_is_rejected() {
         HttpRequest.Builder bare = HttpRequest.newBuilder(ledger.at(DEBITS))
                 .POST(BodyPublishers.ofString(BODY))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", "pay-1");
         Map<String, String> signature = caller.signature("POST", DEBITS, "pay-1", new byte[0]);
         signature.forEach(bare::header);
-        refused(bare, "signature_invalid");
+        rejected(bare, "signature_invalid");
     }
 
     @Test
@@ -70,18 +70,18 @@ class SignedCallsTest {
         String input = other.signature("GET", "/ledger/v1/wallets/w", null, new byte[0])
                 .get("Signature-Input")
                 .replace(other.caller(), caller.caller());
-        refused(
+        rejected(
                 other.signed("GET", "/ledger/v1/wallets/w", null, "").setHeader("Signature-Input", input),
                 "signature_invalid");
     }
 
     @Test
-    void same_signature_again_is_refused_on_its_path_though_the_books_would_repeat_their_answer() {
+    void same_signature_again_is_rejected_on_its_path_though_the_books_would_repeat_their_answer() {
         HttpRequest.Builder debit = debit();
         assertThat(LedgerClient.send(debit).status()).isEqualTo(200);
-        refused(debit, "replayed_request");
+        rejected(debit, "replayed_request");
         assertThat(balance()).isEqualTo(700);
-        Reply signedAgain = LedgerClient.send(debit());
+        Response signedAgain = LedgerClient.send(debit());
         assertThat(signedAgain.status()).isEqualTo(200);
         assertThat(signedAgain.body().path("replayed").asBoolean()).isTrue();
     }
@@ -90,7 +90,7 @@ class SignedCallsTest {
     void nonce_of_an_invalid_request_is_used_up_too() {
         HttpRequest.Builder wrong = caller.signed("POST", DEBITS, "pay-1", "{");
         assertThat(LedgerClient.send(wrong).code()).isEqualTo("body_invalid");
-        refused(wrong, "replayed_request");
+        rejected(wrong, "replayed_request");
     }
 
     @Test
@@ -100,11 +100,11 @@ class SignedCallsTest {
     }
 
     @Test
-    void body_of_a_look_up_counts_too() {
+    void body_of_a_lookup_counts_too() {
         byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
         HttpRequest.Builder signed = caller.signed("GET", "/ledger/v1/wallets/w", null, body);
         assertThat(LedgerClient.send(signed).status()).isEqualTo(200);
-        refused(
+        rejected(
                 caller.signed("GET", "/ledger/v1/wallets/w", null, "").method("GET", BodyPublishers.ofByteArray(body)),
                 "signature_invalid");
     }

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.http.LedgerClient;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import dev.refundfence.services.ChildProcess;
 import dev.refundfence.services.DatabaseOptions;
 import dev.refundfence.services.DatabaseServer;
@@ -129,8 +129,8 @@ class KilledTest {
 
     private static boolean answers(LedgerClient caller) {
         try {
-            Reply reply = caller.get("/ledger/v1/wallets/w-0");
-            return reply.status() == 200 || reply.code().equals("not_found");
+            Response response = caller.get("/ledger/v1/wallets/w-0");
+            return response.status() == 200 || response.code().equals("not_found");
         } catch (UncheckedIOException notYet) {
             return false;
         }

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.load;
 
 import dev.refundfence.ledger.http.LedgerClient;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,25 +100,25 @@ final class Load {
             if (!endsWhenBroken) {
                 throw cut;
             }
-            return breaks(request, "no reply");
+            return breaks(request, "no response");
         }
     }
 
-    private boolean isOver(Request request, Reply reply) {
-        if (reply.status() == 200) {
-            responses.answer(request, reply);
+    private boolean isOver(Request request, Response response) {
+        if (response.status() == 200) {
+            responses.answer(request, response);
             halfAnswered.countDown();
             return true;
         }
-        if (endsWhenBroken && UNKNOWN.contains(reply.code())) {
-            return breaks(request, reply.code());
+        if (endsWhenBroken && UNKNOWN.contains(response.code())) {
+            return breaks(request, response.code());
         }
-        boolean again = RETRY.contains(reply.code());
-        if (!again && !reply.code().equals(DEBIT_NOT_THERE)) {
-            throw new AssertionError(request + " was answered " + reply.status() + " "
-                    + reply.raw().body());
+        boolean again = RETRY.contains(response.code());
+        if (!again && !response.code().equals(DEBIT_NOT_THERE)) {
+            throw new AssertionError(request + " was answered " + response.status() + " "
+                    + response.raw().body());
         }
-        responses.code(reply.code());
+        responses.code(response.code());
         return !again;
     }
 

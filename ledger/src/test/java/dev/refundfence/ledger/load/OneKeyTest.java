@@ -72,7 +72,7 @@ class OneKeyTest {
 
     /** Each holder of the key rolls back while all others wait for it, so InnoDB repeatedly aborts all but one. */
     @Test
-    void fifty_invalid_requests_with_one_key_are_refused_and_leave_the_key_free() throws Exception {
+    void fifty_invalid_requests_with_one_key_are_rejected_and_leave_the_key_free() throws Exception {
         Request request = Request.settlement("settle-1", "pay-1");
 
         Responses responses =
@@ -87,7 +87,7 @@ class OneKeyTest {
 
     @ParameterizedTest
     @CsvSource({"25, 500, NOTHING_TO_REFUND", "30, 480, EXCEEDS_REFUNDABLE"})
-    void fifty_refunds_of_one_debit_add_up_to_no_more_than_it(int amount, int refunded, String refusal)
+    void fifty_refunds_of_one_debit_add_up_to_no_more_than_it(int amount, int refunded, String rejection)
             throws Exception {
         caller.debit("pay-1", 500);
         List<Request> refunds = IntStream.range(0, CALLERS)
@@ -105,7 +105,7 @@ class OneKeyTest {
         assertThat(caller.balance("w")).isEqualTo(500 + refunded);
         assertThat(refunds)
                 .allSatisfy(refund -> assertThat(responses.of(refund).getFirst().text("status"))
-                        .isIn("OK", refusal));
+                        .isIn("OK", rejection));
         Responses again = Load.of(caller, refunds).run(CALLERS);
         assertThat(refunds).allSatisfy(refund -> {
             assertThat(again.executions(refund)).isZero();

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.load;
 
 import dev.refundfence.ledger.http.LedgerClient;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 
 /** A booking request. A key is always sent with the same body. */
 record Request(String path, String key, String body) {
@@ -23,7 +23,7 @@ record Request(String path, String key, String body) {
         return "\"account_id\":\"" + account + "\",\"amount_minor\":" + amount + ",\"currency\":\"TWD\"";
     }
 
-    Reply by(LedgerClient caller) {
+    Response by(LedgerClient caller) {
         return caller.post(path, key, body);
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.ledger.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +16,12 @@ import java.util.concurrent.atomic.LongAdder;
 /** The responses to a load, by request. Written by many threads and read after they finish. */
 final class Responses {
 
-    private final Map<Request, Queue<Reply>> answers = new ConcurrentHashMap<>();
+    private final Map<Request, Queue<Response>> answers = new ConcurrentHashMap<>();
     private final Set<Request> unanswered = ConcurrentHashMap.newKeySet();
     private final Map<String, LongAdder> codes = new ConcurrentHashMap<>();
 
-    void answer(Request request, Reply reply) {
-        answers.computeIfAbsent(request, any -> new ConcurrentLinkedQueue<>()).add(reply);
+    void answer(Request request, Response response) {
+        answers.computeIfAbsent(request, any -> new ConcurrentLinkedQueue<>()).add(response);
     }
 
     void code(String code) {
@@ -50,19 +50,19 @@ final class Responses {
         return answers.keySet();
     }
 
-    List<Reply> of(Request request) {
+    List<Response> of(Request request) {
         return List.copyOf(answers.get(request));
     }
 
     long executions(Request request) {
         return answers.get(request).stream()
-                .filter(reply -> !reply.body().path("replayed").asBoolean())
+                .filter(response -> !response.body().path("replayed").asBoolean())
                 .count();
     }
 
     /** The response body with {@code replayed} normalized, for comparing. */
-    static String normalized(Reply reply) {
-        return reply.raw().body().replace("\"replayed\":true", "\"replayed\":false");
+    static String normalized(Response response) {
+        return response.raw().body().replace("\"replayed\":true", "\"replayed\":false");
     }
 
     /** Each key was executed exactly once, or cancelled by a refund, and all its responses are equal. */
@@ -87,15 +87,16 @@ final class Responses {
     Map<String, Long> moved() {
         Map<String, Long> moved = new HashMap<>();
         answered().forEach(request -> {
-            Reply reply = answers.get(request).element();
-            moved.merge(reply.text("account_id"), moved(reply), Long::sum);
+            Response response = answers.get(request).element();
+            moved.merge(response.text("account_id"), moved(response), Long::sum);
         });
         return moved;
     }
 
-    private static long moved(Reply reply) {
-        boolean took = reply.text("op").equals("DEBIT") && reply.text("status").equals("OK");
-        return took ? -reply.number("amount_minor") : reply.number("refunded_minor");
+    private static long moved(Response response) {
+        boolean took =
+                response.text("op").equals("DEBIT") && response.text("status").equals("OK");
+        return took ? -response.number("amount_minor") : response.number("refunded_minor");
     }
 
     /** A summary: how often each status and each error code occurred. */
@@ -103,8 +104,8 @@ final class Responses {
     public String toString() {
         Map<String, Long> statuses = new TreeMap<>();
         answered().forEach(request -> {
-            Reply reply = answers.get(request).element();
-            statuses.merge(reply.text("op") + " " + reply.text("status"), 1L, Long::sum);
+            Response response = answers.get(request).element();
+            statuses.merge(response.text("op") + " " + response.text("status"), 1L, Long::sum);
         });
         return count() + " answers to " + answers.size() + " keys " + statuses + ", not answers: " + codes();
     }

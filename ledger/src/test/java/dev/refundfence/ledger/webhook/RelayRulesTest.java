@@ -81,7 +81,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void refused_refund_is_delivered_as_failed_with_its_reason() {
+    void rejected_refund_is_delivered_as_failed_with_its_reason() {
         caller.refund("refund-1", "pay-1", 1001);
         round();
         assertThat(receiver.arrivals.getFirst().json().path("type").asString()).isEqualTo("refund.failed");

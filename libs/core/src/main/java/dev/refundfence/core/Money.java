@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * An amount in integer minor units. An amount that cannot be expressed exactly is refused, never rounded.
+ * An amount in integer minor units. An amount that cannot be expressed exactly is rejected, never rounded.
  *
  * @param minor minor units (cents for EUR, yen for JPY); the sign is not checked here
  * @param currency upper-case ISO 4217 code that the JDK knows
@@ -33,7 +33,7 @@ public record Money(long minor, String currency) {
                             + " MRO MTL MZM NLG PTE ROL RUR SDD SIT SKK SRG TMM TPE TRL VEB VEF YUM ZMK ZWD ZWN ZWR")
                     .split(" "));
 
-    /** Refuses an unknown currency with an {@link IllegalArgumentException}. */
+    /** Rejects an unknown currency with an {@link IllegalArgumentException}. */
     public Money {
         if (!isCurrency(currency)) {
             throw new IllegalArgumentException("currency must be an upper-case ISO 4217 code, such as EUR");
@@ -65,7 +65,7 @@ public record Money(long minor, String currency) {
 
     /**
      * Reads an amount above zero as a person types it, in major units: {@code 15}, {@code 15.5} or {@code 15,50}. It never guesses, so
-     * {@code 1,500} is refused in every currency, and {@code 1.500} unless the currency has three decimals.
+     * {@code 1,500} is rejected in every currency, and {@code 1.500} unless the currency has three decimals.
      *
      * @throws IllegalArgumentException with an example of a valid amount
      */

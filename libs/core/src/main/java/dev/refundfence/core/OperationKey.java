@@ -17,7 +17,7 @@ public record OperationKey(String value) {
 
     public static final String FORMAT_REGEX = "[A-Za-z0-9._:@-]{1,128}";
 
-    // "." and ".." are refused because URLs treat them as relative paths, so the refund could not be read over HTTP.
+    // "." and ".." are rejected because URLs treat them as relative paths, so the refund could not be read over HTTP.
     private static final Pattern VALID_FORMAT = Pattern.compile("(?!\\.{1,2}$)" + FORMAT_REGEX);
 
     /** Throws {@link IllegalArgumentException} for a malformed key. */

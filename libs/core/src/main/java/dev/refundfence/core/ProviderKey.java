@@ -6,8 +6,8 @@ import java.util.UUID;
 
 /**
  * The idempotency key and merchant reference that a provider receives. It is computed when the refund is accepted, and stored, so that
- * changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider has refused
- * the refund and would replay that refusal for the same key. Then {@link #next} gives a new key.
+ * changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider has rejected
+ * the refund and would replay that rejection for the same key. Then {@link #next} gives a new key.
  *
  * @param value lower-case base32 of SHA-256 over the caller's name, NUL and operation key, cut to the length that the provider accepts; or
  *     a UUID made from that hash
@@ -53,7 +53,7 @@ public record ProviderKey(String value) {
     }
 
     /**
-     * The key for sending the same refund again after a refusal, in the same format. It is a hash of this key, not random, so if a database
+     * The key for sending the same refund again after a rejection, in the same format. It is a hash of this key, not random, so if a database
      * restore loses the new key, the same one is derived again and the provider still detects a repeated refund.
      */
     public ProviderKey next() {

@@ -7,7 +7,7 @@ package dev.refundfence.refund;
  */
 public record CallReport(Verdict verdict, String outcome) {
 
-    /** What the next step would decide from the provider's replies and webhooks so far. */
+    /** What the next step would decide from the provider's responses and webhooks so far. */
     public enum Verdict {
         /** Record the refund as paid. */
         COMPLETE,

@@ -1,4 +1,4 @@
 package dev.refundfence.refund;
 
-/** How many HTTP requests were reserved from the named provider's rate limit for one send or look-up; zero if none is expected. */
+/** How many HTTP requests were reserved from the named provider's rate limit for one send or lookup; zero if none is expected. */
 public record Permits(String provider, int count) {}

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** The state of a refund. {@code RefundTransitions} lists every change between the states. */
 public enum RefundState implements LowerCaseEnum {
-    /** Waits for its next send or look-up. Lasts until a worker claims the refund, or it is cancelled. */
+    /** Waits for its next send or lookup. Lasts until a worker claims the refund, or it is cancelled. */
     READY,
     /** A worker has claimed it for one provider call. Lasts until the result is written, or another worker takes the expired claim. */
     RUNNING,

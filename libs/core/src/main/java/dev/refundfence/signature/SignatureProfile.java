@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Set;
 
-/** The only accepted signature format, a profile of RFC 9421. A signature in any other format is refused. */
+/** The only accepted signature format, a profile of RFC 9421. A signature in any other format is rejected. */
 final class SignatureProfile {
 
     static final String LABEL = "sig1";

@@ -2,7 +2,7 @@ package dev.refundfence.signature;
 
 import dev.refundfence.core.Sha256;
 import dev.refundfence.signature.VerificationResult.Reason;
-import dev.refundfence.signature.VerificationResult.Refused;
+import dev.refundfence.signature.VerificationResult.Rejected;
 import dev.refundfence.signature.VerificationResult.Verified;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -70,7 +70,7 @@ public final class SignatureVerifier {
      */
     public VerificationResult verify(Signable request, Headers headers, byte @Nullable [] body, Instant now) {
         if (headers.input() == null || headers.signature() == null) {
-            return new Refused(
+            return new Rejected(
                     Reason.SIGNATURE_MISSING, "sign the request: it lacks the header Signature-Input or Signature");
         }
         ParsedSignature parsed;
@@ -84,11 +84,11 @@ public final class SignatureVerifier {
                     "the signature has the right form, but does not match: check keyid and the secret, whose UTF-8 bytes are"
                             + " the key, and that method, path and query arrive as they were signed");
         } catch (BrokenRuleException broken) {
-            return new Refused(Reason.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
+            return new Rejected(Reason.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
         }
         Duration age = Duration.between(parsed.created(), now);
         if (age.abs().compareTo(maxClockSkew) > 0) {
-            return new Refused(
+            return new Rejected(
                     Reason.SIGNATURE_EXPIRED,
                     "the signature's created is " + age.abs().toSeconds() + " seconds "
                             + (age.isNegative() ? "ahead of" : "behind")

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names and amounts: what is well-formed, what is refused, and what makes two of them the same. */
+/** Names and amounts: what is well-formed, what is rejected, and what makes two of them the same. */
 class VocabularyTest {
 
     @ParameterizedTest
@@ -19,7 +19,7 @@ class VocabularyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "a b", "a/b", "a\n", "\n", "é", "a\0", "a+b", "a,b", ".", ".."})
-    void an_operation_key_of_other_characters_is_refused(String text) {
+    void an_operation_key_of_other_characters_is_rejected(String text) {
         assertThatThrownBy(() -> new OperationKey(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("operation key must be");
@@ -38,7 +38,7 @@ class VocabularyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "Shop", "shop_1", "shop.1", "shop/1", "shop\n"})
-    void a_caller_of_other_characters_is_refused(String text) {
+    void a_caller_of_other_characters_is_rejected(String text) {
         assertThatThrownBy(() -> new Caller(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("caller must match");
@@ -64,7 +64,7 @@ class VocabularyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "twd", "TW", "TWDX", "ABC", "T D"})
-    void a_currency_that_iso_4217_does_not_know_is_refused(String currency) {
+    void a_currency_that_iso_4217_does_not_know_is_rejected(String currency) {
         assertThatThrownBy(() -> new Money(1, currency))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("currency");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.signature.SignatureVerifier.Headers;
 import dev.refundfence.signature.VerificationResult.Reason;
-import dev.refundfence.signature.VerificationResult.Refused;
+import dev.refundfence.signature.VerificationResult.Rejected;
 import dev.refundfence.signature.VerificationResult.Verified;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -115,11 +115,11 @@ class SignatureTest {
     void every_single_character_of_both_headers_counts() {
         for (byte[] changed : oneByteChanged(signed.input().getBytes(StandardCharsets.US_ASCII))) {
             Headers headers = new Headers(new String(changed, StandardCharsets.ISO_8859_1), signed.signature());
-            assertThat(verifier.verify(order, headers, BODY, NOW)).isInstanceOf(Refused.class);
+            assertThat(verifier.verify(order, headers, BODY, NOW)).isInstanceOf(Rejected.class);
         }
         for (byte[] changed : oneByteChanged(signed.signature().getBytes(StandardCharsets.US_ASCII))) {
             Headers headers = new Headers(signed.input(), new String(changed, StandardCharsets.ISO_8859_1));
-            assertThat(verifier.verify(order, headers, BODY, NOW)).isInstanceOf(Refused.class);
+            assertThat(verifier.verify(order, headers, BODY, NOW)).isInstanceOf(Rejected.class);
         }
     }
 
@@ -137,14 +137,14 @@ class SignatureTest {
     }
 
     @Test
-    void body_without_a_digest_is_refused() {
+    void body_without_a_digest_is_rejected() {
         Signable bare = new Signable("POST", "/ledger/v1/refunds", null, null, "refund-1");
         assertThat(verifier.verify(bare, headers(new Signer("shop", SECRET), bare), BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @Test
-    void request_without_either_header_is_refused_as_missing() {
+    void request_without_either_header_is_rejected_as_missing() {
         assertThat(verifier.verify(order, new Headers(null, signed.signature()), BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_MISSING);
         assertThat(verifier.verify(order, new Headers(signed.input(), null), BODY, NOW))
@@ -172,15 +172,15 @@ class SignatureTest {
     void time_holds_in_both_directions_to_the_second(long seconds, boolean verified) {
         VerificationResult verdict = verifier.verify(order, signed, BODY, NOW.plusSeconds(seconds));
         assertThat(verdict instanceof Verified).isEqualTo(verified);
-        assertThat(verified || ((Refused) verdict).reason() == Reason.SIGNATURE_EXPIRED)
+        assertThat(verified || ((Rejected) verdict).reason() == Reason.SIGNATURE_EXPIRED)
                 .isTrue();
     }
 
     @Test
     void expired_signature_names_the_difference() {
-        assertThat(((Refused) verifier.verify(order, signed, BODY, NOW.plusSeconds(3_600))).advice())
+        assertThat(((Rejected) verifier.verify(order, signed, BODY, NOW.plusSeconds(3_600))).advice())
                 .contains("3600 seconds behind");
-        assertThat(((Refused) verifier.verify(order, signed, BODY, NOW.minusSeconds(3_600))).advice())
+        assertThat(((Rejected) verifier.verify(order, signed, BODY, NOW.minusSeconds(3_600))).advice())
                 .contains("3600 seconds ahead");
     }
 
@@ -202,7 +202,7 @@ class SignatureTest {
                 "sig1=(",
                 ""
             })
-    void other_form_is_refused_even_with_the_right_secret(String input) {
+    void other_form_is_rejected_even_with_the_right_secret(String input) {
         String parameters = input.contains("(") ? input.substring(input.indexOf('(')) : input;
         String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.signatureBase(parameters)));
         Headers headers = new Headers(input, "sig1=:" + bytes + ":");
@@ -221,15 +221,15 @@ class SignatureTest {
             "shop"           | shop                   | keyid must be a string
             "shop"           | "other"                | check keyid and the secret
             """)
-    void a_refusal_names_the_rule_that_is_broken(String right, String wrong, String rule) {
+    void a_rejection_names_the_rule_that_is_broken(String right, String wrong, String rule) {
         Headers headers = new Headers(signed.input().replace(right, wrong), signed.signature());
 
-        assertThat(((Refused) verifier.verify(order, headers, BODY, NOW)).advice())
+        assertThat(((Rejected) verifier.verify(order, headers, BODY, NOW)).advice())
                 .contains(rule);
     }
 
     @Test
-    void second_label_beside_the_first_is_refused() {
+    void second_label_beside_the_first_is_rejected() {
         Headers two = new Headers(signed.input() + ", sig2=()", signed.signature() + ", sig2=:AA==:");
         assertThat(verifier.verify(order, two, BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
@@ -237,7 +237,7 @@ class SignatureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0123456789abcdef0123456789abcde"})
-    void secret_that_is_empty_or_short_is_refused_without_being_printed(String text) {
+    void secret_that_is_empty_or_short_is_rejected_without_being_printed(String text) {
         assertThatThrownBy(() -> SigningSecret.of(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at least 32 bytes")

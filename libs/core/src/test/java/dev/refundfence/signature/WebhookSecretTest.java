@@ -17,17 +17,17 @@ class WebhookSecretTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "whsec_", "whsec_none-of-base64!", "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0"})
-    void secret_of_another_form_is_refused_without_being_printed(String secret) {
-        refused(secret);
+    void secret_of_another_form_is_rejected_without_being_printed(String secret) {
+        rejected(secret);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {23, 65})
-    void secret_that_is_too_short_or_too_long_is_refused_without_being_printed(int bytes) {
-        refused("whsec_" + base64(bytes));
+    void secret_that_is_too_short_or_too_long_is_rejected_without_being_printed(int bytes) {
+        rejected("whsec_" + base64(bytes));
     }
 
-    private static void refused(String secret) {
+    private static void rejected(String secret) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> WebhookSecret.decode(secret))
                 .withMessage("must be whsec_ and the base64 of 24 to 64 random bytes; make one with:"

@@ -74,7 +74,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
                 .getResponses()
                 .addApiResponse(
                         "4XX",
-                        new ApiResponse().description("Refused; code says why").content(problem))
+                        new ApiResponse().description("Rejected; code says why").content(problem))
                 .addApiResponse(
                         "5XX",
                         new ApiResponse()

@@ -9,5 +9,5 @@ public interface CallerRequestLimits {
     CallerRequestLimits UNLIMITED = (caller, request) -> {};
 
     /** Counts this request of the caller; throws a {@link ProblemException} if it exceeds a limit. */
-    void countOrRefuse(String caller, HttpServletRequest request);
+    void countOrReject(String caller, HttpServletRequest request);
 }

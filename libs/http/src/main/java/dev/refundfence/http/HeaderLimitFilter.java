@@ -18,7 +18,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Refuses a request with an overlong address or header, or a path outside the servlet context path, before any other filter or controller
+ * Rejects a request with an overlong address or header, or a path outside the servlet context path, before any other filter or controller
  * parses it. Thread-safe.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -44,27 +44,27 @@ public final class HeaderLimitFilter implements Filter {
             int limit = limitOf(name);
             // A repeated header is measured as a whole, because parsers join its values.
             if (String.join(",", Collections.list(request.getHeaders(name))).length() > limit) {
-                refuse(response, "the header " + name + " may have at most " + limit + " characters");
+                reject(response, "the header " + name + " may have at most " + limit + " characters");
                 return;
             }
         }
         if (request.getRequestURI().length()
                         + Objects.toString(request.getQueryString(), "").length()
                 > MAX_URL_LENGTH) {
-            refuse(response, "the path and query may have at most " + MAX_URL_LENGTH + " characters");
+            reject(response, "the path and query may have at most " + MAX_URL_LENGTH + " characters");
             return;
         }
-        // With the context path /refunds, Tomcat also accepts //refunds, for which Spring would throw. Refuse such a
+        // With the context path /refunds, Tomcat also accepts //refunds, for which Spring would throw. Reject such a
         // path here.
         String contextPath = request.getServletContext().getContextPath();
         if (!contextPath.isEmpty() && !request.getRequestURI().startsWith(contextPath)) {
-            refuse(response, "the path must begin with " + contextPath);
+            reject(response, "the path must begin with " + contextPath);
             return;
         }
         chain.doFilter(withEnglishLocale(request), response);
     }
 
-    private static void refuse(ServletResponse response, String why) throws IOException {
+    private static void reject(ServletResponse response, String why) throws IOException {
         ProblemWriter.write((HttpServletResponse) response, RequestProblem.REQUEST_INVALID.toProblem(why));
     }
 

@@ -2,7 +2,7 @@ package dev.refundfence.http;
 
 import java.time.Duration;
 
-/** Records the nonces of signed requests, so that every instance of the service can refuse a replay. */
+/** Records the nonces of signed requests, so that every instance of the service can reject a replay. */
 @FunctionalInterface
 public interface Nonces {
 

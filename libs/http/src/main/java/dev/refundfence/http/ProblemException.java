@@ -27,7 +27,7 @@ public final class ProblemException extends ErrorResponseException {
         this.detail = detail;
         this.retryAfter = retryAfter;
         if (retryAfter != null) {
-            // Rounded up, because an early retry would be refused again.
+            // Rounded up, because an early retry would be rejected again.
             long seconds = Math.max(1, retryAfter.plusMillis(999).toSeconds());
             getHeaders().set(HttpHeaders.RETRY_AFTER, "" + seconds);
         }

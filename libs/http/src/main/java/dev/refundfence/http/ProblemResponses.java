@@ -1,6 +1,6 @@
 package dev.refundfence.http;
 
-import dev.refundfence.sql.StatementRefusedException;
+import dev.refundfence.sql.StatementRejectedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -34,8 +34,8 @@ public abstract class ProblemResponses {
     private static final Logger LOG = LoggerFactory.getLogger(ProblemResponses.class);
 
     @ExceptionHandler
-    void refused(ProblemException refused, HttpServletResponse response) throws IOException {
-        ProblemWriter.write(response, refused);
+    void rejected(ProblemException rejected, HttpServletResponse response) throws IOException {
+        ProblemWriter.write(response, rejected);
     }
 
     @ExceptionHandler({
@@ -100,12 +100,12 @@ public abstract class ProblemResponses {
 
     // A request can span several transactions, and earlier ones may have committed. So the message tells the caller to
     // repeat the same request, not to make a new one.
-    @ExceptionHandler(StatementRefusedException.class)
-    void databaseRefused(HttpServletResponse response) throws IOException {
+    @ExceptionHandler(StatementRejectedException.class)
+    void databaseRejected(HttpServletResponse response) throws IOException {
         ProblemWriter.write(
                 response,
-                RequestProblem.DATABASE_REFUSED.toProblem(
-                        "the database refused a statement of this service, and repeating the request will not help until an"
+                RequestProblem.DATABASE_ERROR.toProblem(
+                        "the database rejected a statement of this service, and repeating the request will not help until an"
                                 + " administrator has fixed the cause, which is in the service's log; after that, send the"
                                 + " same request again, not a new one"));
     }
@@ -116,8 +116,9 @@ public abstract class ProblemResponses {
             // The response has begun. Rethrowing cuts the connection, so that half a download does not look complete.
             throw failure;
         }
-        if (failure instanceof ErrorResponse refusal && refusal.getStatusCode().is4xxClientError()) {
-            ProblemWriter.write(response, withCode(refusal.getBody()));
+        if (failure instanceof ErrorResponse rejection
+                && rejection.getStatusCode().is4xxClientError()) {
+            ProblemWriter.write(response, withCode(rejection.getBody()));
             return;
         }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
@@ -128,11 +129,11 @@ public abstract class ProblemResponses {
                                 + " same Idempotency-Key again to learn what became of it"));
     }
 
-    /** Gives a code to one of Spring's own refusals, such as a missing header or a {@code ResponseStatusException}. */
-    private static ProblemDetail withCode(ProblemDetail refusal) {
-        RequestProblem code = refusal.getStatus() == 404 ? RequestProblem.NOT_FOUND : RequestProblem.REQUEST_INVALID;
-        ProblemDetail problem = code.toProblem(Objects.requireNonNullElse(refusal.getDetail(), code.title()));
-        problem.setStatus(refusal.getStatus());
+    /** Gives a code to one of Spring's own rejections, such as a missing header or a {@code ResponseStatusException}. */
+    private static ProblemDetail withCode(ProblemDetail rejection) {
+        RequestProblem code = rejection.getStatus() == 404 ? RequestProblem.NOT_FOUND : RequestProblem.REQUEST_INVALID;
+        ProblemDetail problem = code.toProblem(Objects.requireNonNullElse(rejection.getDetail(), code.title()));
+        problem.setStatus(rejection.getStatus());
         return problem;
     }
 }

@@ -27,7 +27,7 @@ public record RequestAuthenticator(
         /** Accepts no bearer key, so every request must be signed. */
         BearerKeyResolver NONE = request -> null;
 
-        /** The caller's name; null if the request has no key. Throws a {@link ProblemException} for a refused key. */
+        /** The caller's name; null if the request has no key. Throws a {@link ProblemException} for a rejected key. */
         @Nullable
         String callerOf(HttpServletRequest request);
     }
@@ -46,16 +46,16 @@ public record RequestAuthenticator(
         }
         String caller = bearerKeys.callerOf(request);
         if (caller != null) {
-            limits.countOrRefuse(caller, request);
+            limits.countOrReject(caller, request);
             return new AuthenticatedCaller(caller, null);
         }
         Headers headers = new Headers(joinedHeader(request, "Signature-Input"), joinedHeader(request, "Signature"));
         return switch (verifier.verify(signable(request), headers, body, clock.instant())) {
-            case VerificationResult.Refused refused ->
-                throw new ProblemException(RequestProblem.of(refused.reason()), refused.advice());
+            case VerificationResult.Rejected rejected ->
+                throw new ProblemException(RequestProblem.of(rejected.reason()), rejected.advice());
             case VerificationResult.Verified verified -> {
                 // Check the limits before the nonce is written, so that one caller cannot overload the shared database.
-                limits.countOrRefuse(verified.keyId(), request);
+                limits.countOrReject(verified.keyId(), request);
                 Nonces seen = isReadOnly(request) ? nonces::tryRecordForRead : nonces;
                 yield new AuthenticatedCaller(
                         verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));

@@ -2,7 +2,7 @@ package dev.refundfence.http;
 
 /**
  * The nonce of a request with a valid signature, not yet recorded as used. A controller that takes it as the request attribute
- * {@link #ATTRIBUTE} must record it: either in the controller's own transaction, to save a commit, and then call {@link #markRecorded}, or by calling {@link #recordOrRefuse}
+ * {@link #ATTRIBUTE} must record it: either in the controller's own transaction, to save a commit, and then call {@link #markRecorded}, or by calling {@link #recordOrReject}
  * before it writes or answers. For every other controller, {@link SignedRequestFilter} records it. Not thread-safe.
  */
 public final class RequestNonce {
@@ -36,7 +36,7 @@ public final class RequestNonce {
     }
 
     /** Records the nonce in a transaction of its own. Throws a {@link ProblemException} if the request is a replay. */
-    public void recordOrRefuse() {
+    public void recordOrReject() {
         wasChecked = true;
         if (!nonces.tryRecord(caller, path, value)) {
             throw new ProblemException(
@@ -45,7 +45,7 @@ public final class RequestNonce {
         }
     }
 
-    /** Notes that the controller's own transaction has recorded the nonce, so that a later refusal is not taken for a replay. */
+    /** Notes that the controller's own transaction has recorded the nonce, so that a later rejection is not taken for a replay. */
     public void markRecorded() {
         wasChecked = true;
     }

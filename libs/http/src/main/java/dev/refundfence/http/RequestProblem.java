@@ -56,10 +56,10 @@ public enum RequestProblem implements ProblemCode {
      */
     DATABASE_UNAVAILABLE(503, "Database unavailable"),
     /**
-     * The database refused a statement, so repeating the request does not help yet. Have an administrator fix the cause
+     * The database rejected a statement, so repeating the request does not help yet. Have an administrator fix the cause
      * that the log names (see docs/how-to/runbook.md), then send the same request again.
      */
-    DATABASE_REFUSED(500, "Database refused a statement"),
+    DATABASE_ERROR(500, "Database rejected a statement"),
     /**
      * The service failed, and the request may or may not have been applied. Send the same request again, with the same
      * key.

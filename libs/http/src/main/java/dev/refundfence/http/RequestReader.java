@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
 
-/** Reads the body of a request. Every method throws a {@link ProblemException} for a refused one. Thread-safe. */
+/** Reads the body of a request. Every method throws a {@link ProblemException} for a rejected one. Thread-safe. */
 public final class RequestReader {
 
     /** The media type of an Excel workbook (.xlsx). */
@@ -28,7 +28,7 @@ public final class RequestReader {
     }
 
     static byte[] readBytes(InputStream bytes, long contentLength, int maxBytes) throws IOException {
-        // An excessive Content-Length is refused without reading; a chunked body is read up to the limit.
+        // An excessive Content-Length is rejected without reading; a chunked body is read up to the limit.
         if (contentLength > maxBytes) {
             throw tooLarge(maxBytes);
         }

@@ -29,7 +29,7 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
     private final HandlerLookup handlers;
     private final HandlerExceptionResolver errors;
 
-    /** {@code errors}: Spring MVC's bean {@code handlerExceptionResolver}, so that a refusal is answered as a controller's is. */
+    /** {@code errors}: Spring MVC's bean {@code handlerExceptionResolver}, so that a rejection is answered as a controller's is. */
     public SignedRequestFilter(
             RequestAuthenticator authenticator, HandlerLookup handlers, HandlerExceptionResolver errors) {
         this.authenticator = authenticator;
@@ -43,9 +43,9 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
         HttpServletRequest authenticated;
         try {
             authenticated = authenticate(request);
-        } catch (ServletException | RuntimeException refused) {
-            if (errors.resolveException(request, response, null, refused) == null) {
-                throw refused;
+        } catch (ServletException | RuntimeException rejected) {
+            if (errors.resolveException(request, response, null, rejected) == null) {
+                throw rejected;
             }
             return;
         }
@@ -73,7 +73,7 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
         if (nonce != null && takes(handler, RequestNonce.class)) {
             request.setAttribute(RequestNonce.ATTRIBUTE, nonce);
         } else if (nonce != null) {
-            nonce.recordOrRefuse();
+            nonce.recordOrReject();
         }
         if (body == null) {
             request.setAttribute(

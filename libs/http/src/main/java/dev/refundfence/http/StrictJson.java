@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.LogicalType;
 
 /**
- * Parses request bodies strictly, because amounts must never be guessed. It refuses unknown, duplicate and missing fields, fractions and
+ * Parses request bodies strictly, because amounts must never be guessed. It rejects unknown, duplicate and missing fields, fractions and
  * quoted numbers. A nullable record component may be omitted. Thread-safe.
  */
 public final class StrictJson {
@@ -76,13 +76,13 @@ public final class StrictJson {
             throw invalid("the body must be a JSON object, not null");
         }
         if (value instanceof Record) {
-            refuseExplicitNulls(text, value.getClass());
+            rejectExplicitNulls(text, value.getClass());
         }
         return value;
     }
 
-    // The record cannot tell null from an omitted field, and Jackson's Nulls.FAIL would refuse both.
-    private static void refuseExplicitNulls(String text, Class<?> type) {
+    // The record cannot tell null from an omitted field, and Jackson's Nulls.FAIL would reject both.
+    private static void rejectExplicitNulls(String text, Class<?> type) {
         for (RecordComponent component : type.getRecordComponents()) {
             if (!component.isAnnotationPresent(OmittedButNeverNull.class)) {
                 continue;

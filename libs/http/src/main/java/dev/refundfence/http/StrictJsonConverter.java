@@ -11,7 +11,7 @@ import org.springframework.http.converter.AbstractGenericHttpMessageConverter;
 
 /**
  * Reads every {@code @RequestBody} with {@link StrictJson}, up to {@link RequestReader#MAX_BODY_BYTES}. It claims all media types and
- * refuses those that are not JSON, so that no body falls through to Spring's lenient converter. Thread-safe.
+ * rejects those that are not JSON, so that no body falls through to Spring's lenient converter. Thread-safe.
  */
 final class StrictJsonConverter extends AbstractGenericHttpMessageConverter<Object> {
 

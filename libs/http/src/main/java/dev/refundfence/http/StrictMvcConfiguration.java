@@ -49,18 +49,19 @@ public class StrictMvcConfiguration implements WebMvcConfigurer {
         registry.addInterceptor(new IdempotencyKeyCheck()).order(1);
     }
 
-    /** Uses up the nonce of an invalid request whose controller would have recorded it. A replay is then refused as a replay. */
+    /** Uses up the nonce of an invalid request whose controller would have recorded it. A replay is then rejected as a replay. */
     @Override
     public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
         var others = new HandlerExceptionResolverComposite();
         others.setExceptionResolvers(List.copyOf(resolvers));
         resolvers.addFirst((request, response, handler, failure) -> {
-            boolean isRefusal = failure instanceof ErrorResponse || failure instanceof HttpMessageNotReadableException;
-            if (isRefusal
+            boolean isRejection =
+                    failure instanceof ErrorResponse || failure instanceof HttpMessageNotReadableException;
+            if (isRejection
                     && request.getAttribute(RequestNonce.ATTRIBUTE) instanceof RequestNonce nonce
                     && !nonce.wasChecked()) {
                 try {
-                    nonce.recordOrRefuse();
+                    nonce.recordOrReject();
                 } catch (RuntimeException replayOrOutage) {
                     return others.resolveException(request, response, handler, replayOrOutage);
                 }

@@ -14,7 +14,7 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 
 /**
- * Refuses a query parameter that is repeated, that the controller's method does not declare, or that is empty and no text: ignoring a
+ * Rejects a query parameter that is repeated, that the controller's method does not declare, or that is empty and no text: ignoring a
  * misspelt filter would list the wrong rows. A method declares parameters by {@link RequestParam}, or as the components of a record marked
  * {@link ParameterObject}. Thread-safe.
  */

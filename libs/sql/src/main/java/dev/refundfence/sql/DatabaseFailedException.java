@@ -12,7 +12,7 @@ public class DatabaseFailedException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Whether all connections of the pool were in use. A pool that could not connect throws the same time-out, but with a cause. */
+    /** Whether all connections of the pool were in use. A pool that could not connect throws the same timeout, but with a cause. */
     public boolean isPoolExhausted() {
         return getCause() instanceof SQLTransientConnectionException timeout && timeout.getCause() == null;
     }

@@ -25,7 +25,7 @@ public final class DatabaseWait {
      * Runs a step of the start, and repeats it for up to two minutes while the database does not answer. Logs each failure.
      *
      * @param step must be safe to repeat, and must not return null
-     * @throws RuntimeException the step's own: at once for a refusal such as a wrong password, otherwise when the time is up or the
+     * @throws RuntimeException the step's own: at once for a rejection such as a wrong password, otherwise when the time is up or the
      *     thread is interrupted
      */
     public static <T> T retry(Supplier<T> step) {

@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs work in one explicit transaction on one connection. Autocommit is never used: the server may apply an autocommit write after the
- * client has timed out. Every failure is followed by a ROLLBACK, because a lock-wait time-out leaves the transaction open with its earlier
+ * client has timed out. Every failure is followed by a ROLLBACK, because a lock-wait timeout leaves the transaction open with its earlier
  * statements. Subclasses choose the pool and the retry limits. Thread-safe.
  */
 public abstract class TransactionRunner {
 
-    /** The error number of a lock-wait time-out. MySQL and MariaDB use the same numbers. */
+    /** The error number of a lock-wait timeout. MySQL and MariaDB use the same numbers. */
     public static final int LOCK_WAIT_TIMEOUT = 1205;
 
     /** The error number that the victim of a deadlock gets. */
@@ -60,12 +60,12 @@ public abstract class TransactionRunner {
 
     private record Callbacks(List<Runnable> afterCommit, List<Runnable> afterRollback) {}
 
-    /** Borrows a connection at READ COMMITTED, with a lock wait shorter than its socket time-out. */
+    /** Borrows a connection at READ COMMITTED, with a lock wait shorter than its socket timeout. */
     protected abstract Connection connect() throws SQLException;
 
     /**
      * Gives back a connection on which the server broke a statement off. A pool that keeps statements prepared on the server must not lend
-     * it again: after a lock time-out, MySQL can answer the next run of such a statement from the values of the failed run.
+     * it again: after a lock timeout, MySQL can answer the next run of such a statement from the values of the failed run.
      */
     protected void releaseAfterServerError(Connection connection) throws SQLException {
         connection.close();
@@ -75,12 +75,12 @@ public abstract class TransactionRunner {
     protected abstract int maxTries(int errorCode);
 
     /**
-     * Runs {@code work}, then commits or rolls back as its result says. After a deadlock or a lock-wait time-out, {@code work} may run
+     * Runs {@code work}, then commits or rolls back as its result says. After a deadlock or a lock-wait timeout, {@code work} may run
      * again from the start.
      *
      * @throws CommitUnknownException if the COMMIT was not acknowledged
      * @throws DatabaseFailedException if nothing was committed; a {@link DuplicateKeyException} if a unique key was violated, and a
-     *     {@link StatementRefusedException} if a retry cannot help
+     *     {@link StatementRejectedException} if a retry cannot help
      */
     public <T> T run(Function<DSLContext, TransactionResult<T>> work) {
         for (int tries = 1; ; tries++) {
@@ -207,9 +207,9 @@ public abstract class TransactionRunner {
             return new DuplicateKeyException(message, e);
         }
         // A failure to connect never counts as permanent, because the server may only be starting.
-        if (e instanceof DataAccessException && source instanceof SQLException refusal && isPermanent(refusal)) {
-            LOG.error("database_refused: the database refused a statement, and a retry will not help: {}", message, e);
-            return new StatementRefusedException("refused, and nothing was committed: " + message, e);
+        if (e instanceof DataAccessException && source instanceof SQLException rejection && isPermanent(rejection)) {
+            LOG.error("database_error: the database rejected a statement, and a retry will not help: {}", message, e);
+            return new StatementRejectedException("rejected, and nothing was committed: " + message, e);
         }
         return new DatabaseFailedException("nothing was committed: " + message, e);
     }

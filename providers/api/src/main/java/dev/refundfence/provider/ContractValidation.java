@@ -54,7 +54,7 @@ final class ContractValidation {
     }
 
     static void requireValidRate(String field, double value) {
-        // Written so that NaN is refused too.
+        // Written so that NaN is rejected too.
         if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {
             throw invalid(field, "must be a number above zero", value);
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface HttpResult {
 
     /**
-     * A complete reply arrived in time.
+     * A complete response arrived in time.
      *
      * @param headers by name in lower case; of a repeated header, the first
      * @param body read as UTF-8; its size is bounded by {@link SingleAttemptHttpClient}
@@ -29,6 +29,6 @@ public sealed interface HttpResult {
     /** No byte of the request was sent, and none will be. {@code why} is a code such as {@code connect_refused}. */
     record NeverSent(String why) implements HttpResult {}
 
-    /** The request may have arrived, but no complete reply came. {@code why} is a code such as {@code read_timeout}. */
-    record NoReply(String why) implements HttpResult {}
+    /** The request may have arrived, but no complete response came. {@code why} is a code such as {@code read_timeout}. */
+    record NoResponse(String why) implements HttpResult {}
 }

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A JSON object: a provider's untrusted reply from {@link #parse}, or a request that is built from {@link #EMPTY}.
+ * A JSON object: a provider's untrusted response from {@link #parse}, or a request that is built from {@link #EMPTY}.
  *
  * <p>A field that is missing or has another type reads as empty or null, and nothing throws. A text
  * with a repeated field or with more after its end has no fields at all, because two parsers could disagree about it. Immutable.

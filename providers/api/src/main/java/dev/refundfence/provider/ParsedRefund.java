@@ -15,7 +15,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as an adapter has parsed it from a reply, a list or a webhook. Adapters only describe it; {@link #comparedWith} is the one place
+ * A refund as an adapter has parsed it from a response, a list or a webhook. Adapters only describe it; {@link #comparedWith} is the one place
  * where it is compared with what we sent.
  *
  * @param id the provider's id, of at most 255 characters; null if the provider gives refunds none
@@ -99,11 +99,11 @@ public record ParsedRefund(
     }
 
     /**
-     * This refund as the result of a send or a look-up. {@code payload} is stored as evidence, so it must contain no
+     * This refund as the result of a send or a lookup. {@code payload} is stored as evidence, so it must contain no
      * secrets and no personal data.
      */
     public ProviderGateway.ProviderResult toResult(SendRequest send, String payload) {
-        return new ProviderGateway.ProviderResult(comparedWith(send), reply(payload));
+        return new ProviderGateway.ProviderResult(comparedWith(send), response(payload));
     }
 
     /** This refund as the event of the webhook with that id. {@code payload} is stored as evidence. */
@@ -117,7 +117,7 @@ public record ParsedRefund(
                 eventId,
                 new ProviderEvent.RefundRef(providerKey, id),
                 this::comparedWith,
-                reply(payload),
+                response(payload),
                 id == null
                         ? null
                         : new ReportedRefund(id, List.of(providerPaymentId), amount, status, createdNoLaterThan));
@@ -132,11 +132,11 @@ public record ParsedRefund(
                 Objects.requireNonNull(amount),
                 createdAt,
                 comparedWith(send),
-                reply(payload),
+                response(payload),
                 toEvent(name, payload, createdAt));
     }
 
-    private Reply reply(String payload) {
-        return new Reply(status.word(), amount, Truncate.excerpt(payload), id, bankReference);
+    private Response response(String payload) {
+        return new Response(status.word(), amount, Truncate.excerpt(payload), id, bankReference);
     }
 }

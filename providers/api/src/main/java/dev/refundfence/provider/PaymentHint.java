@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider's statement that money has left a payment, without the id of a refund. Examples are the refusal "already refunded" and the
+ * A provider's statement that money has left a payment, without the id of a refund. Examples are the rejection "already refunded" and the
  * refunded total in a webhook. It makes us fetch the payment from the provider, to learn what has left.
  *
- * @param providerPaymentIds at most two ids of the payment; may be empty in the reply to our own call
+ * @param providerPaymentIds at most two ids of the payment; may be empty in the response to our own call
  * @param refunded the total of the payment's refunds; null if no amount is named, which counts as the whole payment. Zero reports no money,
  *     and only makes us fetch the payment
  * @param disputeId null unless the money left as a chargeback. Then we expect to find the dispute with this id, or with

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface PaymentRead {
 
     /** The payment has not been read. */
-    PaymentRead NOT_READ = new NoAnswer(new NotSent(StopReason.STALLED, "the payment was not read", null));
+    PaymentRead NOT_READ = new NoResponse(new NotSent(StopReason.STALLED, "the payment was not read", null));
 
     /**
      * The provider has described the payment.
@@ -66,10 +66,10 @@ public sealed interface PaymentRead {
      * @param hint any sign that money has left the payment, such as a refunded total, that the adapter saw before a request failed; else
      *     null. We look into it even if the refund is never tried again
      */
-    record NoAnswer(NotSent notSent, @Nullable PaymentHint hint) implements PaymentRead {
+    record NoResponse(NotSent notSent, @Nullable PaymentHint hint) implements PaymentRead {
 
         /** For a failure before the provider had shown anything about the payment. */
-        public NoAnswer(NotSent notSent) {
+        public NoResponse(NotSent notSent) {
             this(notSent, null);
         }
     }

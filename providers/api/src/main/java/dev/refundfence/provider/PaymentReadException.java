@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Aborts fetching a payment from its provider, at the first request without a usable reply. */
+/** Aborts fetching a payment from its provider, at the first request without a usable response. */
 public final class PaymentReadException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -23,32 +23,32 @@ public final class PaymentReadException extends Exception {
     }
 
     /**
-     * Returns the body of a reply with status 200, and throws for anything else. {@code refusal} maps an error reply to the reason for not
+     * Returns the body of a response with status 200, and throws for anything else. {@code rejection} maps an error response to the reason for not
      * sending the refund, or to null to treat the provider as unreachable.
      */
-    public static String requireOkBody(HttpResult http, Function<HttpResult.Replied, @Nullable NotSent> refusal)
+    public static String requireOkBody(HttpResult http, Function<HttpResult.Replied, @Nullable NotSent> rejection)
             throws PaymentReadException {
         return switch (http) {
             case HttpResult.NeverSent none -> throw notReadBecause(none.why(), null);
-            case HttpResult.NoReply missing -> throw notReadBecause(missing.why(), null);
-            case HttpResult.Replied reply when reply.status() == 200 -> reply.body();
-            case HttpResult.Replied reply -> {
-                NotSent knownRefusal = refusal.apply(reply);
-                throw knownRefusal == null
-                        ? notReadBecause("http_" + reply.status(), reply.retryAfter())
-                        : new PaymentReadException(knownRefusal);
+            case HttpResult.NoResponse missing -> throw notReadBecause(missing.why(), null);
+            case HttpResult.Replied response when response.status() == 200 -> response.body();
+            case HttpResult.Replied response -> {
+                NotSent knownRejection = rejection.apply(response);
+                throw knownRejection == null
+                        ? notReadBecause("http_" + response.status(), response.retryAfter())
+                        : new PaymentReadException(knownRejection);
             }
         };
     }
 
-    /** Throws {@link #unreadable} unless the reply's {@code field} is {@code readable}. */
+    /** Throws {@link #unreadable} unless the response's {@code field} is {@code readable}. */
     public static void requireReadable(boolean readable, String field) throws PaymentReadException {
         if (!readable) {
             throw unreadable(field);
         }
     }
 
-    /** Returns the value of a field that the reply must have, and throws {@link #unreadable} if it is null. */
+    /** Returns the value of a field that the response must have, and throws {@link #unreadable} if it is null. */
     public static <T> T requireField(@Nullable T value, String field) throws PaymentReadException {
         if (value == null) {
             throw unreadable(field);
@@ -56,7 +56,7 @@ public final class PaymentReadException extends Exception {
         return value;
     }
 
-    /** For a reply whose field of this name is missing or invalid: see {@link ProviderOutcome.Unknown#unreadable}. */
+    /** For a response whose field of this name is missing or invalid: see {@link ProviderOutcome.Unknown#unreadable}. */
     public static PaymentReadException unreadable(String field) {
         return notReadBecause(ProviderOutcome.Unknown.unreadable(field).why(), null);
     }

@@ -44,8 +44,8 @@ public record ProviderContract(
     }
 
     /**
-     * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, a request may still execute an hour
-     * after it was sent, a look-up must confirm each webhook, full refunds only. With these, a request that may have been executed is never
+     * The assumptions for a provider whose documentation says nothing: no idempotency key, no lookup, a request may still execute an hour
+     * after it was sent, a lookup must confirm each webhook, full refunds only. With these, a request that may have been executed is never
      * sent again, and a refund whose outcome is still unknown after {@code unknownFor} goes to manual review.
      */
     public static final ProviderContract NO_GUARANTEES = new ProviderContract(
@@ -85,9 +85,9 @@ public record ProviderContract(
 
     /** What the provider does when it receives the same idempotency key and parameters again. */
     public enum Resend {
-        /** The provider replays its stored reply, refusals included. */
-        REPLAYS_EVERY_ANSWER,
-        /** The provider replays the reply to an accepted request, and evaluates a refused request again. */
+        /** The provider replays its stored response, rejections included. */
+        REPLAYS_EVERY_RESPONSE,
+        /** The provider replays the response to an accepted request, and evaluates a rejected request again. */
         REPLAYS_ACCEPTED,
         /** The provider executes a failed refund again. */
         EXECUTES_FAILED_AGAIN,
@@ -99,20 +99,20 @@ public record ProviderContract(
         /** Whether we may repeat a request while the provider remembers its key, because that cannot become a second refund. */
         public boolean isAllowed() {
             return switch (this) {
-                case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED, EXECUTES_FAILED_AGAIN -> true;
+                case REPLAYS_EVERY_RESPONSE, REPLAYS_ACCEPTED, EXECUTES_FAILED_AGAIN -> true;
                 case NO_PROMISE, NO_KEY -> false;
             };
         }
 
-        /** Whether the provider repeats a refusal for every later request with that key, even after its cause has been fixed. */
-        public boolean storesRefusals() {
-            return this == REPLAYS_EVERY_ANSWER;
+        /** Whether the provider repeats a rejection for every later request with that key, even after its cause has been fixed. */
+        public boolean storesRejections() {
+            return this == REPLAYS_EVERY_RESPONSE;
         }
 
         /** Whether a failed refund stays failed even if another request with the same key arrives. */
         public boolean keepsFailedRefundsFailed() {
             return switch (this) {
-                case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED -> true;
+                case REPLAYS_EVERY_RESPONSE, REPLAYS_ACCEPTED -> true;
                 case EXECUTES_FAILED_AGAIN, NO_PROMISE, NO_KEY -> false;
             };
         }
@@ -141,7 +141,7 @@ public record ProviderContract(
      */
     public record KeyPromise(Alphabet alphabet, int length, Duration life, Resend resend) {
 
-        /** Refuses a key too short to be unique, a negative life, and a life other than zero with {@link Resend#NO_KEY}. */
+        /** Rejects a key too short to be unique, a negative life, and a life other than zero with {@link Resend#NO_KEY}. */
         public KeyPromise {
             ContractValidation.requireAtLeast("key-length", length, alphabet.minLength);
             ContractValidation.requireNotNegative("key-life", life);
@@ -172,16 +172,16 @@ public record ProviderContract(
     /**
      * How a refund can be looked up.
      *
-     * @param ways the most trusted first; empty if the provider has no look-up
-     * @param visibilityDelay how long until a refund shows in look-ups
-     * @param notFoundTimes how many look-ups must find nothing to confirm that a refund is absent, at least 1
-     * @param notFoundSpan the minimum time between the first and the last of those look-ups
-     * @param maxRequests how many HTTP requests one look-up may make, at least 1
+     * @param ways the most trusted first; empty if the provider has no lookup
+     * @param visibilityDelay how long until a refund shows in lookups
+     * @param notFoundTimes how many lookups must find nothing to confirm that a refund is absent, at least 1
+     * @param notFoundSpan the minimum time between the first and the last of those lookups
+     * @param maxRequests how many HTTP requests one lookup may make, at least 1
      */
     public record LookupPromise(
             List<LookupWay> ways, Duration visibilityDelay, int notFoundTimes, Duration notFoundSpan, int maxRequests) {
 
-        /** Copies the list. Refuses negative times, and counts below one, which would declare a refund absent without looking it up. */
+        /** Copies the list. Rejects negative times, and counts below one, which would declare a refund absent without looking it up. */
         public LookupPromise {
             ways = List.copyOf(ways);
             ContractValidation.requireNoDuplicates("lookup-ways", ways);
@@ -191,10 +191,10 @@ public record ProviderContract(
             ContractValidation.requireAtLeast("max-requests-per-lookup", maxRequests, 1);
         }
 
-        /** For a provider without a look-up. */
+        /** For a provider without a lookup. */
         public static final LookupPromise NONE = new LookupPromise(List.of(), Duration.ZERO, 1, Duration.ZERO, 1);
 
-        /** These ways with safe defaults: a refund may be invisible for an hour, and is absent once 3 look-ups over an hour miss it. */
+        /** These ways with safe defaults: a refund may be invisible for an hour, and is absent once 3 lookups over an hour miss it. */
         public static LookupPromise by(LookupWay... ways) {
             return new LookupPromise(List.of(ways), Duration.ofHours(1), 3, Duration.ofHours(1), 3);
         }
@@ -211,7 +211,7 @@ public record ProviderContract(
             return ways.contains(LookupWay.PROVIDER_ID) || ways.contains(LookupWay.LIST_BY_PAYMENT);
         }
 
-        /** Whether a refund can be found without the provider's refund id, which we lack after a lost reply. */
+        /** Whether a refund can be found without the provider's refund id, which we lack after a lost response. */
         public boolean findsWithoutId() {
             return bestWay(false).isPresent();
         }
@@ -222,7 +222,7 @@ public record ProviderContract(
      * limits.
      *
      * @param maxInFlight how long after it was sent a request may still execute; one hour if undocumented
-     * @param polling the delays between look-ups of a pending refund; the last one repeats; not empty, none zero
+     * @param polling the delays between lookups of a pending refund; the last one repeats; not empty, none zero
      * @param pollingWithWebhooks those delays for an account that receives webhooks, where polling is only a fallback for a lost webhook;
      *     empty if {@code polling} applies
      * @param pendingFor how long a pending refund is polled, from its first send
@@ -244,7 +244,7 @@ public record ProviderContract(
             this(maxInFlight, polling, List.of(), pendingFor, unknownFor);
         }
 
-        /** Copies the lists. Refuses negative times and a polling delay of zero. */
+        /** Copies the lists. Rejects negative times and a polling delay of zero. */
         public TimeLimits {
             polling = List.copyOf(polling);
             pollingWithWebhooks = List.copyOf(pollingWithWebhooks);
@@ -261,14 +261,14 @@ public record ProviderContract(
             return new TimeLimits(maxInFlight, polling, delays, pendingFor, unknownFor);
         }
 
-        /** The delay before we poll again for something that no webhook reports, such as a capture, after {@code lookUps} polls. */
-        public Duration pollDelayIgnoringWebhooks(int lookUps) {
-            return polling.get(Math.min(lookUps, polling.size() - 1));
+        /** The delay before we poll again for something that no webhook reports, such as a capture, after {@code lookups} polls. */
+        public Duration pollDelayIgnoringWebhooks(int lookups) {
+            return polling.get(Math.min(lookups, polling.size() - 1));
         }
 
         /**
-         * The wait before the next look-up of a pending refund that was sent {@code age} ago. It depends on the age and
-         * not on the number of look-ups, because webhooks cause extra ones. With delays of 1h and 1d, the wait is an
+         * The wait before the next lookup of a pending refund that was sent {@code age} ago. It depends on the age and
+         * not on the number of lookups, because webhooks cause extra ones. With delays of 1h and 1d, the wait is an
          * hour during the first hour, and a day after that.
          */
         public Duration pendingPollDelay(Duration age) {
@@ -285,14 +285,14 @@ public record ProviderContract(
     }
 
     /**
-     * HTTP time-outs and the rate limit.
+     * HTTP timeouts and the rate limit.
      *
-     * @param readTimeout the time-out for the whole reply to one request
-     * @param requestsPerSecond the rate limit, in HTTP requests: those of sends, look-ups and reads of payments together
+     * @param readTimeout the timeout for the whole response to one request
+     * @param requestsPerSecond the rate limit, in HTTP requests: those of sends, lookups and reads of payments together
      */
     public record HttpLimits(Duration connectTimeout, Duration readTimeout, double requestsPerSecond) {
 
-        /** Refuses a time-out or a rate that is not positive. */
+        /** Rejects a timeout or a rate that is not positive. */
         public HttpLimits {
             ContractValidation.requirePositive("connect-timeout", connectTimeout);
             ContractValidation.requirePositive("read-timeout", readTimeout);
@@ -303,7 +303,7 @@ public record ProviderContract(
     /**
      * Whether we can rely on the provider's webhooks, which amounts it takes, and whether we must fetch a payment before refunding it.
      *
-     * @param webhookIsProof whether an authentic webhook alone can decide a refund's outcome; otherwise a look-up must confirm it
+     * @param webhookIsProof whether an authentic webhook alone can decide a refund's outcome; otherwise a lookup must confirm it
      * @param partialRefunds whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
      * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before each send, for example because the provider's
@@ -317,7 +317,7 @@ public record ProviderContract(
             this(webhookIsProof, partial, exponents, false);
         }
 
-        /** Copies the map. Refuses an unknown currency and an exponent out of range. */
+        /** Copies the map. Rejects an unknown currency and an exponent out of range. */
         public Capabilities {
             exponents = Map.copyOf(exponents);
             exponents.forEach(ContractValidation::requireValidExponent);
@@ -345,7 +345,7 @@ public record ProviderContract(
      * The longest time that a call of that many HTTP requests can take. A worker may begin the call only if its exclusive claim on the
      * refund lasts at least that much longer.
      *
-     * @param requests 1 for a send, {@code lookup.maxRequests} for a look-up
+     * @param requests 1 for a send, {@code lookup.maxRequests} for a lookup
      */
     public Duration exchangeTimeout(int requests) {
         return httpLimits.connectTimeout().plus(httpLimits.readTimeout()).multipliedBy(requests);
@@ -386,7 +386,7 @@ public record ProviderContract(
         return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
     }
 
-    /** How long after it was sent an unanswered refund request either shows in look-ups or is certain never to be executed. */
+    /** How long after it was sent an unanswered refund request either shows in lookups or is certain never to be executed. */
     public Duration sendVisibleWithin() {
         return timeLimits.maxInFlight().plus(lookup.visibilityDelay());
     }

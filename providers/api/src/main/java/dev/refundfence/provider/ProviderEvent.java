@@ -5,27 +5,27 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider's report about a refund, other than its direct reply to our send or look-up: an authenticated webhook, a line of a settlement
+ * A provider's report about a refund, other than its direct response to our send or lookup: an authenticated webhook, a line of a settlement
  * file, or an entry in a list of refunds.
  *
  * @param id the provider's event id, the same in every redelivery
  * @param refundRef the refund that it refers to
  * @param outcomeFor a pure function that takes our matching refund and returns the outcome that the event reports for it
- * @param reply the parts of the report that we store as evidence
+ * @param response the parts of the report that we store as evidence
  * @param refund the refund as the provider describes it, which we record as made by somebody else if it is none of ours. Null if the event
- *     describes none. We then record the reply's {@link PaymentHint} instead, unless the event names a refund that we know
+ *     describes none. We then record the response's {@link PaymentHint} instead, unless the event names a refund that we know
  */
 public record ProviderEvent(
         String id,
         RefundRef refundRef,
         Function<SendRequest, ProviderOutcome> outcomeFor,
-        Reply reply,
+        Response response,
         @Nullable ReportedRefund refund) {
 
     /** An event that describes no refund. */
     public ProviderEvent(
-            String id, RefundRef refundRef, Function<SendRequest, ProviderOutcome> outcomeFor, Reply reply) {
-        this(id, refundRef, outcomeFor, reply, null);
+            String id, RefundRef refundRef, Function<SendRequest, ProviderOutcome> outcomeFor, Response response) {
+        this(id, refundRef, outcomeFor, response, null);
     }
 
     /** The outcome of an event which says that a refund has changed, but not how. It is unknown until we look the refund up. */
@@ -39,7 +39,7 @@ public record ProviderEvent(
                 id,
                 new RefundRef(null, providerRefundId),
                 send -> CHANGED,
-                new Reply(CHANGED.why(), null, "{}"),
+                new Response(CHANGED.why(), null, "{}"),
                 new ReportedRefund(providerRefundId, List.of(), null, ReportedRefund.Status.UNKNOWN));
     }
 
@@ -50,17 +50,17 @@ public record ProviderEvent(
      * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
      */
     public static ProviderEvent unreadable(String id, String payload) {
-        return new ProviderEvent(id, RefundRef.NONE, send -> UNREADABLE, new Reply(UNREADABLE.why(), null, payload));
+        return new ProviderEvent(id, RefundRef.NONE, send -> UNREADABLE, new Response(UNREADABLE.why(), null, payload));
     }
 
     /** Whether it was made by {@link #unreadable}. */
     public boolean isUnreadable() {
-        return refundRef.equals(RefundRef.NONE) && reply.statusWord().equals(UNREADABLE.why());
+        return refundRef.equals(RefundRef.NONE) && response.statusWord().equals(UNREADABLE.why());
     }
 
     /** Whether it was made by {@link #changed}. */
     public boolean isChangeNotice() {
-        return reply.statusWord().equals(CHANGED.why());
+        return response.statusWord().equals(CHANGED.why());
     }
 
     /**

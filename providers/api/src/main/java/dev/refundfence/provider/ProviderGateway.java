@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must implement {@link #render(SendRequest)} and
  * {@link #send(SendRequest)}; the other calls are needed only if the provider's {@link #contract} promises them.
  *
- * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or follow redirects (see
- * {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they return an outcome.
+ * <p>A send is one HTTP request; a lookup by list may need several. Implementations are thread-safe, never retry or follow redirects (see
+ * {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad response: they return an outcome.
  */
 public interface ProviderGateway {
 
@@ -35,7 +35,7 @@ public interface ProviderGateway {
 
     /**
      * Whether a payment can be on a seller's account, for which the merchant acts with its own credentials, as with Stripe Connect. If so,
-     * every call must act for the seller that its arguments name. If not, a payment with a seller is refused.
+     * every call must act for the seller that its arguments name. If not, a payment with a seller is rejected.
      */
     default boolean supportsSellers() {
         return false;
@@ -55,7 +55,7 @@ public interface ProviderGateway {
     /**
      * Fetches a payment from the provider by any form of its id alone. Called only if the contract sets {@code readsPayment}: when a
      * caller registers a payment without an amount or with {@linkplain #isOtherFormOfId another form of the id}, before a refund is
-     * refused as too large, and for each line of a batch. So it should take one request for a payment without refunds.
+     * rejected as too large, and for each line of a batch. So it should take one request for a payment without refunds.
      *
      * @param id untrusted text
      * @return null, without a request, if the provider finds no payment by its id alone
@@ -92,7 +92,7 @@ public interface ProviderGateway {
             this(providerPaymentId, captured, refundedMinor, 1);
         }
 
-        /** For a reply that does not show what is refunded. */
+        /** For a response that does not show what is refunded. */
         public FoundPayment(String providerPaymentId, Money captured) {
             this(providerPaymentId, captured, null);
         }
@@ -156,7 +156,7 @@ public interface ProviderGateway {
 
     /**
      * Looks the refund up, using only {@code way}. If this payment cannot be searched that way, the outcome is {@code NotSent} with
-     * {@link StopReason#NO_LOOK_UP}.
+     * {@link StopReason#NO_LOOKUP}.
      *
      * @param way one of the contract's; {@code PROVIDER_ID} only if {@code send.providerRefundId()} is set
      */
@@ -205,10 +205,10 @@ public interface ProviderGateway {
             when unknown.equals(RefundListSearch.TOO_LONG) ->
                 new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.UNEXPLAINED);
             case ProviderOutcome.Unknown unknown ->
-                new PaymentRead.NoAnswer(
+                new PaymentRead.NoResponse(
                         new ProviderOutcome.NotSent("its refunds could not be listed: " + unknown.why()));
-            case ProviderOutcome.NotSent notSent -> new PaymentRead.NoAnswer(notSent);
-            default -> new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("its refunds could not be listed"));
+            case ProviderOutcome.NotSent notSent -> new PaymentRead.NoResponse(notSent);
+            default -> new PaymentRead.NoResponse(new ProviderOutcome.NotSent("its refunds could not be listed"));
         };
         return new PaymentResult(read, listed.reports(), List.of());
     }
@@ -271,56 +271,57 @@ public interface ProviderGateway {
     }
 
     /**
-     * The result of a send or a look-up.
+     * The result of a send or a lookup.
      *
-     * @param reply the parts of the reply to store as evidence; null if there was no reply
-     * @param reports the refunds that a look-up has shown besides ours
+     * @param response the parts of the response to store as evidence; null if there was no response
+     * @param reports the refunds that a lookup has shown besides ours
      */
-    record ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
+    record ProviderResult(ProviderOutcome outcome, @Nullable Response response, List<ProviderEvent> reports) {
 
         public ProviderResult {
             reports = List.copyOf(reports);
         }
 
         /** A result that reports no other refunds. */
-        public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply) {
-            this(outcome, reply, List.of());
+        public ProviderResult(ProviderOutcome outcome, @Nullable Response response) {
+            this(outcome, response, List.of());
         }
 
         /**
-         * A copy whose reply has the provider's own error text as its {@link Reply#reason}. The text is dropped if the provider has refused
+         * A copy whose response has the provider's own error text as its {@link Response#reason}. The text is dropped if the provider has rejected
          * our credentials, because it may quote them.
          */
         public ProviderResult withReason(String text) {
             boolean isAboutCredentials = outcome instanceof ProviderOutcome.NotSent notSent
-                    && (notSent.reason() == StopReason.CREDENTIALS_REFUSED
+                    && (notSent.reason() == StopReason.CREDENTIALS_REJECTED
                             || notSent.reason() == StopReason.SELLER_DISCONNECTED);
-            return reply == null || isAboutCredentials
+            return response == null || isAboutCredentials
                     ? this
-                    : new ProviderResult(outcome, reply.withReason(text), reports);
+                    : new ProviderResult(outcome, response.withReason(text), reports);
         }
 
         /**
-         * The result of one HTTP request. {@code interpreter} interprets a reply. A request that never left is
-         * {@code NotSent}, and one without a reply is {@code Unknown}.
+         * The result of one HTTP request. {@code interpreter} interprets a response. A request that never left is
+         * {@code NotSent}, and one without a response is {@code Unknown}.
          */
         public static ProviderResult fromHttp(
                 HttpResult http, Function<HttpResult.Replied, ProviderResult> interpreter) {
             return switch (http) {
                 case HttpResult.NeverSent none -> new ProviderResult(new ProviderOutcome.NotSent(none.why()), null);
-                case HttpResult.NoReply missing -> new ProviderResult(new ProviderOutcome.Unknown(missing.why()), null);
-                case HttpResult.Replied reply -> interpreter.apply(reply);
+                case HttpResult.NoResponse missing ->
+                    new ProviderResult(new ProviderOutcome.Unknown(missing.why()), null);
+                case HttpResult.Replied response -> interpreter.apply(response);
             };
         }
 
         /**
-         * The result of {@link ProviderGateway#find} for a reply with status 200; {@code shown} is the refund in that reply, or null if the
-         * reply is unreadable.
+         * The result of {@link ProviderGateway#find} for a response with status 200; {@code shown} is the refund in that response, or null if the
+         * response is unreadable.
          */
         public static ProviderResult fromFoundRefund(String providerRefundId, @Nullable ProviderEvent shown) {
             ReportedRefund refund = shown == null ? null : shown.refund();
             return shown != null && refund != null && refund.providerRefundId().equals(providerRefundId)
-                    ? new ProviderResult(refund.outcome(), shown.reply(), List.of(shown))
+                    ? new ProviderResult(refund.outcome(), shown.response(), List.of(shown))
                     : new ProviderResult(ProviderOutcome.Unknown.unreadable("id"), null);
         }
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one call to a provider says about a refund. An adapter maps every reply, and every missing reply, to exactly one of these. */
+/** What one call to a provider says about a refund. An adapter maps every response, and every missing response, to exactly one of these. */
 public sealed interface ProviderOutcome {
 
     /** The value in logs, metrics and the {@code outcome} columns. */
@@ -52,7 +52,7 @@ public sealed interface ProviderOutcome {
         };
     }
 
-    /** The refund is done, and the reply's amount, currency and payment are those that we sent. */
+    /** The refund is done, and the response's amount, currency and payment are those that we sent. */
     record Succeeded(String providerRefundId) implements ProviderOutcome {}
 
     /**
@@ -90,14 +90,14 @@ public sealed interface ProviderOutcome {
      *
      * @param code the provider's error code, for people; our rules never depend on it
      * @param reviewReason why the refund waits for an operator: {@code insufficient_balance}, {@code not_captured},
-     *     {@code payment_disputed} (which holds the refund if we find the dispute), {@code reversal_refused}, {@code fix_and_resend}
-     *     for another cause that can be fixed, or {@code refusal_unclear} for any refusal that the adapter does not know. Null only for a
-     *     refusal that is known to be final
-     * @param replayed whether the provider replayed its stored reply to an earlier request
+     *     {@code payment_disputed} (which holds the refund if we find the dispute), {@code reversal_declined}, {@code fix_and_resend}
+     *     for another cause that can be fixed, or {@code decline_unclear} for any rejection that the adapter does not know. Null only for a
+     *     rejection that is known to be final
+     * @param replayed whether the provider replayed its stored response to an earlier request
      */
     record Declined(String code, @Nullable ReviewReason reviewReason, boolean replayed) implements ProviderOutcome {
 
-        /** A final refusal, which needs no review. */
+        /** A final rejection, which needs no review. */
         public Declined(String code) {
             this(code, null, false);
         }
@@ -128,13 +128,13 @@ public sealed interface ProviderOutcome {
     }
 
     /**
-     * A look-up found nothing. The refund may exist all the same, and not be visible yet. {@code how} names the kind of look-up, such as
+     * A lookup found nothing. The refund may exist all the same, and not be visible yet. {@code how} names the kind of lookup, such as
      * "by its id".
      */
     record NotFound(String how) implements ProviderOutcome {}
 
     /**
-     * A look-up found several refunds, or one that could be somebody else's, or an id that another of our refunds has.
+     * A lookup found several refunds, or one that could be somebody else's, or an id that another of our refunds has.
      * {@code candidates} are the provider's refund ids.
      */
     record Ambiguous(List<String> candidates) implements ProviderOutcome {
@@ -144,23 +144,23 @@ public sealed interface ProviderOutcome {
         }
     }
 
-    /** A reply about our refund with a different amount, currency or payment. */
+    /** A response about our refund with a different amount, currency or payment. */
     record Mismatch(String what) implements ProviderOutcome {}
 
-    /** Anything else: a time-out, a lost connection, an unreadable body, an unknown status. The money may have moved. */
+    /** Anything else: a timeout, a lost connection, an unreadable body, an unknown status. The money may have moved. */
     record Unknown(String why) implements ProviderOutcome {
 
-        /** The outcome of a look-up in a way that the adapter does not support. */
-        public static final Unknown LOOKUP_UNSUPPORTED = new Unknown("nothing_to_look_up_by");
+        /** The outcome of a lookup in a way that the adapter does not support. */
+        public static final Unknown LOOKUP_UNSUPPORTED = new Unknown("nothing_to_lookup_by");
 
         /**
-         * For a reply that we cannot read, such as {@code unreadable_answer: amount}.
+         * For a response that we cannot read, such as {@code unreadable_response: amount}.
          *
-         * @param field the provider's name of the field that is missing or invalid, or {@code body}. Never text from the reply, because an
+         * @param field the provider's name of the field that is missing or invalid, or {@code body}. Never text from the response, because an
          *     outcome reaches logs, Temporal and callers
          */
         public static Unknown unreadable(String field) {
-            return new Unknown("unreadable_answer: " + field);
+            return new Unknown("unreadable_response: " + field);
         }
     }
 }

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
  *
  * @param baseUrl the address of the provider's API, without a slash at its end
  * @param account the merchant account, mode and region, as stored with payments
- * @param contract what the provider guarantees, with the configured overrides and time-outs applied
+ * @param contract what the provider guarantees, with the configured overrides and timeouts applied
  * @param webhookSecrets what signs its webhooks; two during a rotation, none if they are not set up
  * @param values all settings as text, by key; read them with {@link #get}
  * @param onRequest runs on the calling thread before each request of a client from {@link #newHttpClient}, to count that request towards
  *     the rate limit
- * @param onReply gets each complete reply of such a client, on the calling thread, to notice refusals for the rate limit
+ * @param onResponse gets each complete response of such a client, on the calling thread, to notice rejections for the rate limit
  */
 public record ProviderSettings(
         URI baseUrl,
@@ -27,7 +27,7 @@ public record ProviderSettings(
         List<String> webhookSecrets,
         Map<String, String> values,
         Runnable onRequest,
-        Consumer<HttpResult.Replied> onReply) {
+        Consumer<HttpResult.Replied> onResponse) {
 
     /** The value of {@code account} if that setting is missing. */
     public static final String NO_ACCOUNT = "default";
@@ -61,17 +61,17 @@ public record ProviderSettings(
             ProviderContract contract,
             List<String> webhookSecrets,
             Map<String, String> values) {
-        this(baseUrl, account, contract, webhookSecrets, values, () -> {}, reply -> {});
+        this(baseUrl, account, contract, webhookSecrets, values, () -> {}, response -> {});
     }
 
     /** A copy that runs {@code onRequest}, which must not block, before each HTTP request, to count it towards the rate limit. */
     public ProviderSettings withOnRequest(Runnable onRequest) {
-        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest, onReply);
+        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest, onResponse);
     }
 
-    /** A copy that passes each complete reply to {@code onReply}, which must neither block nor throw. */
-    public ProviderSettings withOnReply(Consumer<HttpResult.Replied> onReply) {
-        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest, onReply);
+    /** A copy that passes each complete response to {@code onResponse}, which must neither block nor throw. */
+    public ProviderSettings withOnResponse(Consumer<HttpResult.Replied> onResponse) {
+        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest, onResponse);
     }
 
     /** The value of a setting such as {@code api-key}, also if it is spelt {@code API_KEY}; empty if it is not set. */
@@ -89,14 +89,14 @@ public record ProviderSettings(
         return HttpRequest.newBuilder(URI.create(baseUrl + path));
     }
 
-    /** A new client with the contract's time-outs, for replies of up to that many bytes. Its requests count towards the rate limit. */
+    /** A new client with the contract's timeouts, for responses of up to that many bytes. Its requests count towards the rate limit. */
     public SingleAttemptHttpClient newHttpClient(int maxBodyBytes) {
         return new SingleAttemptHttpClient(
                 contract.httpLimits().connectTimeout(),
                 contract.httpLimits().readTimeout(),
                 maxBodyBytes,
                 onRequest,
-                onReply);
+                onResponse);
     }
 
     // Ignores case and separators, because an environment variable has an underscore for both a hyphen and a dot.

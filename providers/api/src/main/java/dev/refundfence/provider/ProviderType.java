@@ -23,7 +23,7 @@ public interface ProviderType {
     }
 
     /**
-     * The keys that only this type knows and reads with {@link ProviderSettings#get}, such as {@code api-key}. The application refuses to
+     * The keys that only this type knows and reads with {@link ProviderSettings#get}, such as {@code api-key}. The application rejects to
      * start with a key that neither this set nor the application itself knows.
      */
     Set<String> settingKeys();
@@ -36,18 +36,18 @@ public interface ProviderType {
 
     /**
      * Whether this provider's refund requests can carry an order number and a reason ({@link RefundLabels}). If not, the application
-     * refuses the settings that ask for them.
+     * rejects the settings that ask for them.
      */
     default boolean supportsLabels() {
         return false;
     }
 
     /**
-     * Whether this reply, to any request, says that the account makes too many requests. The application then lowers its rate for a while.
-     * A refusal that is about one payment does not count. The answer decides nothing about a refund. Must not throw.
+     * Whether this response, to any request, says that the account makes too many requests. The application then lowers its rate for a while.
+     * A rejection that is about one payment does not count. The answer decides nothing about a refund. Must not throw.
      */
-    default boolean isRateLimited(HttpResult.Replied reply) {
-        return reply.status() == 429;
+    default boolean isRateLimited(HttpResult.Replied response) {
+        return response.status() == 429;
     }
 
     /** Makes the adapter from valid settings. It must not use the network yet. */

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller may add to a refund for its provider. The application refuses anything else before it stores the refund. Immutable.
+ * What a caller may add to a refund for its provider. The application rejects anything else before it stores the refund. Immutable.
  *
  * @param types the provider fields, by the provider's own names. The adapter finds their values in {@link
  *     SendRequest.CallerFields#providerFields}
  * @param metadataLimits null if the provider's refunds have no metadata. The adapter finds it in {@link RefundLabels#metadata}
  * @param sendsMetadata whether the account has the setting {@code send-metadata}. An adapter declares false
- * @param hasReversal whether a text from {@link ProviderGateway#render} takes money back from the payment's seller. If the provider refuses
+ * @param hasReversal whether a text from {@link ProviderGateway#render} takes money back from the payment's seller. If the provider rejects
  *     such a request, operators can have it rendered again {@link SendRequest.CallerFields#withoutReversal}
  */
 public record RefundFields(

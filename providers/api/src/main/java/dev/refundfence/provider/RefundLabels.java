@@ -25,7 +25,7 @@ public record RefundLabels(String orderNumber, String reason, Map<String, String
     /** The keys of these settings. No {@link ProviderType#settingKeys} needs to list them. */
     public static final Set<String> SETTING_KEYS = Set.of(ORDER_NUMBER_FROM, SEND_REASON, SEND_METADATA);
 
-    /** Replaces line breaks and other control characters, which PayPal refuses, with a blank. */
+    /** Replaces line breaks and other control characters, which PayPal rejects, with a blank. */
     public RefundLabels {
         orderNumber = oneLine(orderNumber);
         reason = oneLine(reason);

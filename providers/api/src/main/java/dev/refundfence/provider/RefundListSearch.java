@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefundListSearch {
 
-    /** The list did not end within the requests that one look-up may make. Our refund may be on a later page. */
+    /** The list did not end within the requests that one lookup may make. Our refund may be on a later page. */
     public static final ProviderOutcome TOO_LONG = new Unknown("list_too_long");
 
     // The assumed limit of the difference between the provider's clock and the database's. A refund that the provider
@@ -44,8 +44,8 @@ public final class RefundListSearch {
      * @param id the provider's id
      * @param reference the merchant reference, which is our key if the refund is ours; null if it has none
      * @param createdAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
-     * @param outcome the look-up's outcome if this is our refund
-     * @param evidence what to store if this is our refund; null to store the page's reply
+     * @param outcome the lookup's outcome if this is our refund
+     * @param evidence what to store if this is our refund; null to store the page's response
      * @param report what to store if this is another refund; null to ignore it
      */
     public record ListedRefund(
@@ -54,33 +54,33 @@ public final class RefundListSearch {
             Money amount,
             @Nullable Instant createdAt,
             ProviderOutcome outcome,
-            @Nullable Reply evidence,
+            @Nullable Response evidence,
             @Nullable ProviderEvent report) {}
 
     /**
      * One page of the list.
      *
-     * @param reply the evidence to store if our refund is not on this page
+     * @param response the evidence to store if our refund is not on this page
      * @param refunds null if the page or any item is unreadable, because that item may be ours
      * @param last whether this is certainly the last page
      * @param cursor where the next page begins; empty if unknown
      * @param invalidField the name of the field that makes the page unreadable; empty if it is readable
      */
     public record Page(
-            Reply reply,
+            Response response,
             @Nullable List<ListedRefund> refunds,
             boolean last,
             Optional<String> cursor,
             String invalidField) {
 
         /** A readable page. */
-        public Page(Reply reply, List<ListedRefund> refunds, boolean last, Optional<String> cursor) {
-            this(reply, refunds, last, cursor, "");
+        public Page(Response response, List<ListedRefund> refunds, boolean last, Optional<String> cursor) {
+            this(response, refunds, last, cursor, "");
         }
 
         /** A page that could not be parsed. */
-        public static Page unreadable(Reply reply, String invalidField) {
-            return new Page(reply, null, false, Optional.empty(), invalidField);
+        public static Page unreadable(Response response, String invalidField) {
+            return new Page(response, null, false, Optional.empty(), invalidField);
         }
     }
 
@@ -89,7 +89,7 @@ public final class RefundListSearch {
      * key are the result's {@code reports}.
      *
      * @param fetch requests the page after a cursor, or the first page
-     * @param parse parses the body of a reply with status 200
+     * @param parse parses the body of a response with status 200
      * @param onError interprets any other HTTP result
      */
     public static ProviderResult search(
@@ -105,7 +105,7 @@ public final class RefundListSearch {
                 .map(ListedRefund::report)
                 .filter(Objects::nonNull)
                 .toList();
-        return new ProviderResult(result.outcome(), result.reply(), others);
+        return new ProviderResult(result.outcome(), result.response(), others);
     }
 
     private static ProviderResult readPagesUntilOursFound(
@@ -116,33 +116,33 @@ public final class RefundListSearch {
             Function<HttpResult, ProviderResult> onError,
             List<ListedRefund> seen) {
         Optional<String> cursor = Optional.empty();
-        Reply reply = null;
+        Response response = null;
         for (int request = 0; request < maxRequests; request++) {
             HttpResult http = fetch.apply(cursor);
             if (!(http instanceof Replied ok) || ok.status() != 200) {
                 return onError.apply(http);
             }
             Page page = parse.apply(ok.body());
-            reply = page.reply();
+            response = page.response();
             List<ListedRefund> refunds = page.refunds();
             if (refunds == null) {
-                return new ProviderResult(Unknown.unreadable(page.invalidField()), reply);
+                return new ProviderResult(Unknown.unreadable(page.invalidField()), response);
             }
             seen.addAll(refunds);
             Optional<ProviderOutcome> ours = outcomeIfListed(send, seen);
             if (ours.isPresent()) {
                 return new ProviderResult(
-                        ours.get(), evidenceOfOurRefund(send, refunds).orElse(reply));
+                        ours.get(), evidenceOfOurRefund(send, refunds).orElse(response));
             }
             if (page.last()) {
-                return new ProviderResult(outcomeOfCompleteList(send, seen), reply);
+                return new ProviderResult(outcomeOfCompleteList(send, seen), response);
             }
             cursor = page.cursor();
             if (cursor.isEmpty()) {
-                return new ProviderResult(Unknown.unreadable("the cursor of the next page"), reply);
+                return new ProviderResult(Unknown.unreadable("the cursor of the next page"), response);
             }
         }
-        return new ProviderResult(TOO_LONG, reply);
+        return new ProviderResult(TOO_LONG, response);
     }
 
     /**
@@ -192,7 +192,7 @@ public final class RefundListSearch {
         });
     }
 
-    private static Optional<Reply> evidenceOfOurRefund(SendRequest send, List<ListedRefund> refunds) {
+    private static Optional<Response> evidenceOfOurRefund(SendRequest send, List<ListedRefund> refunds) {
         return refunds.stream()
                 .filter(refund -> isOurs(send, refund))
                 .map(ListedRefund::evidence)

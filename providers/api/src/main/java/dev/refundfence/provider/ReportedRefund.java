@@ -63,7 +63,7 @@ public record ReportedRefund(
         }
     }
 
-    /** Our own refund of that amount, with the id and status from a send's or look-up's outcome; null if that names no refund id. */
+    /** Our own refund of that amount, with the id and status from a send's or lookup's outcome; null if that names no refund id. */
     public static @Nullable ReportedRefund of(ProviderOutcome outcome, Money requested) {
         String id = outcome.namedRefundId();
         Status status = switch (outcome) {

@@ -38,9 +38,9 @@ public enum ReviewReason implements LowerCaseEnum {
     /** For seven days, the provider has given us no access to the account of the payment's seller. */
     SELLER_DISCONNECTED,
     /** The provider has declined the refund because it cannot take the seller's share back, such as a transfer that is reversed already. */
-    REVERSAL_REFUSED,
+    REVERSAL_DECLINED,
     /** The provider has declined the refund, and its reason does not rule out that the customer has the money already. */
-    REFUSAL_UNCLEAR,
+    DECLINE_UNCLEAR,
     /** Our database has lost data, which may include the send or the cancel of this refund. */
     DATA_LOSS;
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a provider's settlement file. The file comes from an operator's upload, so a line decides no refund until a look-up at the
+ * A line of a provider's settlement file. The file comes from an operator's upload, so a line decides no refund until a lookup at the
  * provider confirms it.
  *
  * @param line its number in the file, from 1
@@ -98,7 +98,7 @@ public record SettlementLine(
                 String.valueOf(line),
                 new ProviderEvent.RefundRef(providerKey, providerRefundId),
                 this::outcomeFor,
-                new Reply(status.word(), amount, "{}"),
+                new Response(status.word(), amount, "{}"),
                 toReportedRefund());
     }
 
@@ -115,7 +115,7 @@ public record SettlementLine(
 
     private ProviderOutcome outcomeFor(SendRequest send) {
         if (status != Status.SUCCEEDED) {
-            // The amount of a failed or returned refund need not be compared, because a look-up at the provider decides
+            // The amount of a failed or returned refund need not be compared, because a lookup at the provider decides
             // what happened.
             return new Failed(providerRefundId, status.word());
         }

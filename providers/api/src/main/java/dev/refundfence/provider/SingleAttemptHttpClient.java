@@ -1,7 +1,7 @@
 package dev.refundfence.provider;
 
 import dev.refundfence.provider.HttpResult.NeverSent;
-import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.NoResponse;
 import dev.refundfence.provider.HttpResult.Replied;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SingleAttemptHttpClient {
 
-    /** Far larger than any reply about one refund. */
+    /** Far larger than any response about one refund. */
     public static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final HttpClient client;
@@ -46,7 +46,7 @@ public final class SingleAttemptHttpClient {
     private final Duration readTimeout;
     private final int maxBodyBytes;
     private final Runnable onRequest;
-    private final Consumer<Replied> onReply;
+    private final Consumer<Replied> onResponse;
 
     /** Adapters get an instance from {@link ProviderSettings#newHttpClient}. */
     SingleAttemptHttpClient(
@@ -54,9 +54,9 @@ public final class SingleAttemptHttpClient {
             Duration readTimeout,
             int maxBodyBytes,
             Runnable onRequest,
-            Consumer<Replied> onReply) {
+            Consumer<Replied> onResponse) {
         this.onRequest = onRequest;
-        this.onReply = onReply;
+        this.onResponse = onResponse;
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
         this.maxBodyBytes = maxBodyBytes;
@@ -68,7 +68,7 @@ public final class SingleAttemptHttpClient {
     }
 
     /**
-     * Sends the request and waits for the whole reply.
+     * Sends the request and waits for the whole response.
      *
      * @param request address and headers; method and body are set here
      * @param body what is sent; empty for none
@@ -76,35 +76,35 @@ public final class SingleAttemptHttpClient {
     public HttpResult exchange(HttpRequest.Builder request, String method, byte[] body) {
         onRequest.run();
         SendOnceBody onceBody = new SendOnceBody(body);
-        CompletableFuture<HttpResponse<byte[]>> reply = client.sendAsync(
+        CompletableFuture<HttpResponse<byte[]>> pending = client.sendAsync(
                 request.copy().method(method, onceBody).build(), about -> new BoundedBody(maxBodyBytes));
         try {
-            CompletableFuture.anyOf(reply, onceBody.sending()).get(connectTimeout.toNanos(), TimeUnit.NANOSECONDS);
-            HttpResponse<byte[]> response = reply.get(readTimeout.toNanos(), TimeUnit.NANOSECONDS);
+            CompletableFuture.anyOf(pending, onceBody.sending()).get(connectTimeout.toNanos(), TimeUnit.NANOSECONDS);
+            HttpResponse<byte[]> response = pending.get(readTimeout.toNanos(), TimeUnit.NANOSECONDS);
             String text = new String(response.body(), StandardCharsets.UTF_8);
             Map<String, String> headers = new HashMap<>();
             response.headers()
                     .map()
                     .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
             var replied = new Replied(response.statusCode(), headers, text);
-            onReply.accept(replied);
+            onResponse.accept(replied);
             return replied;
         } catch (TimeoutException late) {
-            return abort(reply, onceBody, "connect_timeout", "read_timeout");
+            return abort(pending, onceBody, "connect_timeout", "read_timeout");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return abort(reply, onceBody, "interrupted", "interrupted");
+            return abort(pending, onceBody, "interrupted", "interrupted");
         } catch (ExecutionException | CancellationException broken) {
-            return abort(reply, onceBody, codeBeforeSending(broken.getCause()), codeAfterSending(broken.getCause()));
+            return abort(pending, onceBody, codeBeforeSending(broken.getCause()), codeAfterSending(broken.getCause()));
         }
     }
 
-    /** Cancels the exchange. Returns {@link NeverSent} if {@code onceBody} could still prevent the sending, and else {@link NoReply}. */
+    /** Cancels the exchange. Returns {@link NeverSent} if {@code onceBody} could still prevent the sending, and else {@link NoResponse}. */
     private static HttpResult abort(
-            CompletableFuture<?> reply, SendOnceBody onceBody, String codeIfUnsent, String codeIfSent) {
+            CompletableFuture<?> pending, SendOnceBody onceBody, String codeIfUnsent, String codeIfSent) {
         boolean nothingSent = onceBody.tryToPreventSending();
-        reply.cancel(true);
-        return nothingSent ? new NeverSent(codeIfUnsent) : new NoReply(codeIfSent);
+        pending.cancel(true);
+        return nothingSent ? new NeverSent(codeIfUnsent) : new NoResponse(codeIfSent);
     }
 
     private static String codeBeforeSending(@Nullable Throwable failure) {
@@ -121,7 +121,7 @@ public final class SingleAttemptHttpClient {
     /**
      * A request body that lets its request be sent at most once.
      *
-     * <p>The JDK's client repeats a GET when the connection closes without a reply, and that can be disabled only for the whole
+     * <p>The JDK's client repeats a GET when the connection closes without a response, and that can be disabled only for the whole
      * process. But in every attempt it calls {@link #contentLength} after connecting and before writing the first header byte. That
      * method succeeds only once, so a second attempt, or one that was given up, fails before it writes anything.
      */
@@ -166,7 +166,7 @@ public final class SingleAttemptHttpClient {
         }
     }
 
-    /** Reads a reply's body, and aborts the exchange if the body exceeds a size limit. */
+    /** Reads a response's body, and aborts the exchange if the body exceeds a size limit. */
     private static final class BoundedBody implements BodySubscriber<byte[]> {
 
         static final class TooLarge extends IOException {

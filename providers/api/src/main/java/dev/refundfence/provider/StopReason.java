@@ -28,7 +28,7 @@ public enum StopReason implements LowerCaseEnum {
     /** An operator has proposed a decision about the refund, and nobody has approved or rejected it. */
     DECISION_UNAPPROVED,
     /** Another refund, a chargeback or a bank transfer may have paid the customer or be about to, and its outcome is not known yet. */
-    OTHER_MONEY_UNCONFIRMED,
+    EXTERNAL_MONEY_UNCONFIRMED,
     /** Too little is left for the payment's unfinished refunds: money has left in another way, or the provider cannot refund it all. */
     EXCEEDS_REFUNDABLE,
     /** Money that the refund's requester has not seen may already have paid the customer. */
@@ -36,7 +36,7 @@ public enum StopReason implements LowerCaseEnum {
     /** The provider does not know the payment: its id or its seller is wrong, or our API key is another account's. */
     PAYMENT_NOT_FOUND,
     /** The provider took the payment in another currency than the caller has registered. */
-    PAYMENT_CURRENCY_DIFFERS,
+    PAYMENT_CURRENCY_MISMATCH,
     /** The provider has captured less than the caller has registered. */
     CAPTURED_LESS,
     /** Our request would not refund this kind of payment properly. */
@@ -52,9 +52,9 @@ public enum StopReason implements LowerCaseEnum {
     /** The adapter cannot build the provider request, or the stored request no longer matches the refund. */
     REQUEST_INVALID,
     /** The provider can usually look refunds up, but not those of this payment. */
-    NO_LOOK_UP,
+    NO_LOOKUP,
     /** The provider rejects our credentials. All sends to it are then paused, until an operator has fixed the credentials. */
-    CREDENTIALS_REFUSED,
+    CREDENTIALS_REJECTED,
     /** The provider gives us no access to the account of the payment's seller. Other sellers' refunds go on. */
     SELLER_DISCONNECTED,
     /** The provider has turned the request away, and will take it after a wait that it has named. */

@@ -62,7 +62,7 @@ class ProviderContractTest {
 
     @ParameterizedTest
     @MethodSource("wrong")
-    void an_impossible_promise_is_refused_by_its_configuration_key(Wrong wrong) {
+    void an_impossible_promise_is_rejected_by_its_configuration_key(Wrong wrong) {
         assertThatThrownBy(wrong.made())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(
@@ -71,7 +71,7 @@ class ProviderContractTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, -1, Double.NaN, Double.POSITIVE_INFINITY})
-    void a_rate_that_is_never_or_for_ever_is_refused(double rate) {
+    void a_rate_that_is_never_or_for_ever_is_rejected(double rate) {
         assertThatThrownBy(() -> new HttpLimits(OK, OK, rate)).hasMessageStartingWith("requests-per-second must ");
     }
 
@@ -96,7 +96,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void a_look_up_of_several_requests_has_the_time_of_several() {
+    void a_lookup_of_several_requests_has_the_time_of_several() {
         assertThat(resending(Resend.REPLAYS_ACCEPTED).exchangeTimeout(3)).isEqualTo(Duration.ofSeconds(18));
     }
 

@@ -51,7 +51,7 @@ class ProviderKeyTest {
     }
 
     @Test
-    void a_provider_that_takes_too_little_is_refused() {
+    void a_provider_that_takes_too_little_is_rejected() {
         assertThatThrownBy(() -> key("shop", "refund-1", 15))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a provider key needs at least 16 characters, not 15");
@@ -86,7 +86,7 @@ class ProviderKeyTest {
     }
 
     @Test
-    void key_that_would_change_an_address_is_refused() {
+    void key_that_would_change_an_address_is_rejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> new ProviderKey("../wallets"));
     }
 }

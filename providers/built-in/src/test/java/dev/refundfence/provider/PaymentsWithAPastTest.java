@@ -89,7 +89,7 @@ class PaymentsWithAPastTest {
         start(name);
         fake.refundInDashboard(payment, PART.minor());
         fake.setStatusOfAllRefunds(payment, "pending");
-        fake.observeRequestsAndReplies((request, reply) -> fake.setStatusOfAllRefunds(payment, "failed"));
+        fake.observeRequestsAndResponses((request, response) -> fake.setStatusOfAllRefunds(payment, "failed"));
 
         assertThat(gateway.findPayment(payment).refundedMinor()).isNull();
     }
@@ -145,7 +145,7 @@ class PaymentsWithAPastTest {
         assertThat(gateway.isOtherFormOfId(charge)).isTrue();
         assertThat(gateway.isOtherFormOfId(payment)).isFalse();
         assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(payment, WHOLE, 0L));
-        assertThat(((PaymentRead.NoAnswer) read(charge).read()).notSent().reason())
+        assertThat(((PaymentRead.NoResponse) read(charge).read()).notSent().reason())
                 .isEqualTo(StopReason.PAYMENT_NOT_FOUND);
     }
 

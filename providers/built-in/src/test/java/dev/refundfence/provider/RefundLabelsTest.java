@@ -81,7 +81,7 @@ class RefundLabelsTest {
                     .event();
             assertThat(event.refundRef().providerKey())
                     .isEqualTo(send.providerKey().value());
-            assertThat(event.reply().payload() + send).doesNotContain("退");
+            assertThat(event.response().payload() + send).doesNotContain("退");
         }
         assertThat(provider.paidOrPendingAmounts(provider.paymentId(1))).containsExactly(100L, 200L);
     }

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A fake of Adyen. It acknowledges every well-formed refund request, reports the result only by webhook, and has no API for look-ups. The
- * status of a refund or a dispute is the {@code eventCode} of its last webhook, or {@link #REFUSED}.
+ * A fake of Adyen. It acknowledges every well-formed refund request, reports the result only by webhook, and has no API for lookups. The
+ * status of a refund or a dispute is the {@code eventCode} of its last webhook, or {@link #DECLINED}.
  */
 public final class FakeAdyen extends FakeProvider {
 
     /** The status of a refund whose {@code REFUND} event has {@code "success":"false"}. */
-    public static final String REFUSED = "REFUSED";
+    public static final String DECLINED = "DECLINED";
 
     private static final String API_KEY = "AQE-fake-key";
     private static final String HMAC_KEY = "5A".repeat(32);
@@ -34,8 +34,8 @@ public final class FakeAdyen extends FakeProvider {
     private final String merchant;
     private final String refundIdPrefix;
     private final Set<String> klarnaPayments = new HashSet<>();
-    private final Map<String, String> nextRefusalByPayment = new HashMap<>();
-    private final Map<String, String> refusalReasonByPayment = new HashMap<>();
+    private final Map<String, String> nextRejectionByPayment = new HashMap<>();
+    private final Map<String, String> rejectionReasonByPayment = new HashMap<>();
 
     /** The merchant account {@code ShopECOM}. */
     public FakeAdyen() throws IOException {
@@ -48,7 +48,7 @@ public final class FakeAdyen extends FakeProvider {
      * @param refundIdPrefix a capital letter that keeps this account's refund ids apart from those of the others
      */
     public FakeAdyen(String merchant, String refundIdPrefix) throws IOException {
-        super(new StatusNames("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
+        super(new StatusNames("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", DECLINED)), Duration.ofDays(7));
         this.merchant = merchant;
         this.refundIdPrefix = refundIdPrefix;
         startServer();
@@ -121,9 +121,9 @@ public final class FakeAdyen extends FakeProvider {
                 "true");
     }
 
-    /** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */
-    public synchronized void refuseNext(String payment, String reason) {
-        nextRefusalByPayment.put(payment, reason);
+    /** The next refund of this payment is received, and then rejected by a webhook with this {@code reason}. */
+    public synchronized void rejectNext(String payment, String reason) {
+        nextRejectionByPayment.put(payment, reason);
     }
 
     @Override
@@ -133,8 +133,8 @@ public final class FakeAdyen extends FakeProvider {
 
     @Override
     void onRefundChanged(Refund refund) {
-        boolean refused = refund.status().equals(REFUSED);
-        String reason = refused ? refusalReasonByPayment.getOrDefault(refund.payment(), "") : "";
+        boolean rejected = refund.status().equals(DECLINED);
+        String reason = rejected ? rejectionReasonByPayment.getOrDefault(refund.payment(), "") : "";
         String currency = payment(refund.payment()).currency();
         publishEvent(number -> signedEventJson(
                         refund.id(),
@@ -143,8 +143,8 @@ public final class FakeAdyen extends FakeProvider {
                         refund.references().getOrDefault("reference", "the shop's order"),
                         wireAmount(refund.amount(), currency),
                         currency,
-                        refused ? "REFUND" : refund.status(),
-                        Boolean.toString(!refused))
+                        rejected ? "REFUND" : refund.status(),
+                        Boolean.toString(!rejected))
                 .replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
     }
 
@@ -173,7 +173,7 @@ public final class FakeAdyen extends FakeProvider {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("x-api-key").equals(API_KEY) && !violates(ContractViolation.REFUSES_CREDENTIALS);
+        return request.header("x-api-key").equals(API_KEY) && !violates(ContractViolation.REJECTS_CREDENTIALS);
     }
 
     @Override
@@ -206,7 +206,7 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     @Override
-    Reply refundOrRefuse(RefundRequest send) {
+    Response refundOrReject(RefundRequest send) {
         if (!merchant.equals(send.references().get("merchantAccount"))) {
             return error(403, "901", "security");
         }
@@ -222,17 +222,17 @@ public final class FakeAdyen extends FakeProvider {
                 && send.references().getOrDefault("lineItems", "").isEmpty()) {
             return error(422, "113", "validation");
         }
-        String reason = nextRefusalByPayment.containsKey(send.payment())
-                ? nextRefusalByPayment.remove(send.payment())
-                : refusalReason(send);
+        String reason = nextRejectionByPayment.containsKey(send.payment())
+                ? nextRejectionByPayment.remove(send.payment())
+                : rejectionReason(send);
         if (reason == null) {
             return createRefund(send);
         }
-        refusalReasonByPayment.put(send.payment(), reason);
-        return createRefund(send, REFUSED);
+        rejectionReasonByPayment.put(send.payment(), reason);
+        return createRefund(send, DECLINED);
     }
 
-    private @Nullable String refusalReason(RefundRequest send) {
+    private @Nullable String rejectionReason(RefundRequest send) {
         long left = refundableAmount(send.payment());
         if (!send.currency().equals(payment(send.payment()).currency())) {
             return "Modification in different currency than authorisation";
@@ -246,9 +246,9 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     @Override
-    Reply successReply(Refund refund) {
+    Response successResponse(Refund refund) {
         String currency = payment(refund.payment()).currency();
-        return new Reply(201, """
+        return new Response(201, """
             {"merchantAccount":"%s","paymentPspReference":"%s","pspReference":"%s","reference":"%s","status":"received",\
             "amount":{"currency":"%s","value":%s}}\
             """.formatted(
@@ -261,13 +261,13 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     @Override
-    Reply answerQuery(Request request) {
+    Response answerQuery(Request request) {
         return error(CommonError.NOT_FOUND);
     }
 
     @Override
-    Reply error(CommonError refusal) {
-        return switch (refusal) {
+    Response error(CommonError rejection) {
+        return switch (rejection) {
             case UNAUTHENTICATED -> error(401, "000", "security");
             case RATE_LIMITED -> error(503, "703", "internal");
             case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST -> error(422, "704", "validation");
@@ -276,8 +276,8 @@ public final class FakeAdyen extends FakeProvider {
         };
     }
 
-    private static Reply error(int status, String code, String type) {
-        return new Reply(
+    private static Response error(int status, String code, String type) {
+        return new Response(
                 status,
                 "{\"status\":%s,\"errorCode\":\"%s\",\"message\":\"No\",\"errorType\":\"%s\"}"
                         .formatted(status, code, type));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A fake of Mollie. It forgets an idempotency key after an hour, and refuses a second refund of the same amount within
- * that hour. Its reply to a new refund says {@code pending}, even if the refund is paid at once. A dispute's status is
+ * A fake of Mollie. It forgets an idempotency key after an hour, and rejects a second refund of the same amount within
+ * that hour. Its response to a new refund says {@code pending}, even if the refund is paid at once. A dispute's status is
  * {@code received} or {@code reversed}.
  */
 public final class FakeMollie extends FakeProvider {
@@ -75,7 +75,7 @@ public final class FakeMollie extends FakeProvider {
     @Override
     boolean isAuthenticated(Request request) {
         return request.header("authorization").equals("Bearer " + API_KEY)
-                && !violates(ContractViolation.REFUSES_CREDENTIALS);
+                && !violates(ContractViolation.REJECTS_CREDENTIALS);
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class FakeMollie extends FakeProvider {
     }
 
     @Override
-    Reply refundOrRefuse(RefundRequest send) {
+    Response refundOrReject(RefundRequest send) {
         Payment payment = payments.get(send.payment());
         if (payment == null) {
             return error(CommonError.NOT_FOUND);
@@ -130,8 +130,8 @@ public final class FakeMollie extends FakeProvider {
     }
 
     @Override
-    Reply successReply(Refund refund) {
-        return new Reply(201, json(refund.status().equals("refunded") ? refund.withStatus("pending") : refund));
+    Response successResponse(Refund refund) {
+        return new Response(201, json(refund.status().equals("refunded") ? refund.withStatus("pending") : refund));
     }
 
     @Override
@@ -140,10 +140,10 @@ public final class FakeMollie extends FakeProvider {
     }
 
     @Override
-    Reply answerQuery(Request request) {
+    Response answerQuery(Request request) {
         if (request.path().equals("/v2/refunds")) {
             return findRefund(request.query().getOrDefault("from", ""))
-                    .map(first -> pageReply("refunds", List.of(json(first)), null))
+                    .map(first -> pageResponse("refunds", List.of(json(first)), null))
                     .orElse(error(400, "Bad Request", "Invalid cursor value"));
         }
         Payment payment = payments.get(request.pathSegment(3));
@@ -153,23 +153,23 @@ public final class FakeMollie extends FakeProvider {
         if (!request.pathSegment(5).isEmpty()) {
             return findRefund(request.pathSegment(5))
                     .filter(refund -> refund.payment().equals(payment.id()))
-                    .map(refund -> new Reply(200, json(refund)))
+                    .map(refund -> new Response(200, json(refund)))
                     .orElse(error(CommonError.NOT_FOUND));
         }
         return switch (request.pathSegment(4)) {
             case "refunds" -> refundsPage(payment, request);
             case "chargebacks" ->
-                pageReply(
+                pageResponse(
                         "chargebacks",
                         disputeStatusByPayment.containsKey(payment.id()) ? List.of(chargebackJson(payment)) : List.of(),
                         null);
-            default -> new Reply(200, json(payment));
+            default -> new Response(200, json(payment));
         };
     }
 
     @Override
-    Reply error(CommonError refusal) {
-        return switch (refusal) {
+    Response error(CommonError rejection) {
+        return switch (rejection) {
             case UNAUTHENTICATED -> error(401, "Unauthorized Request", "The key is not valid");
             case RATE_LIMITED -> error(429, "Too Many Requests", "Try again later");
             case KEY_IN_USE -> error(409, "Conflict", "A request with this key is in progress");
@@ -179,13 +179,13 @@ public final class FakeMollie extends FakeProvider {
         };
     }
 
-    private Reply refundsPage(Payment payment, Request request) {
+    private Response refundsPage(Payment payment, Request request) {
         String from = request.query().get("from");
         int limit = Integer.parseInt(request.query().getOrDefault("limit", "50"));
         List<Refund> rest = listNewestFirstUnlessHidden(payment.id()).stream()
                 .dropWhile(refund -> from != null && !refund.id().equals(from))
                 .toList();
-        return pageReply(
+        return pageResponse(
                 "refunds",
                 rest.stream().limit(limit).map(this::json).toList(),
                 rest.size() > limit
@@ -193,8 +193,8 @@ public final class FakeMollie extends FakeProvider {
                         : null);
     }
 
-    private static Reply pageReply(String name, List<String> items, @Nullable String next) {
-        return new Reply(
+    private static Response pageResponse(String name, List<String> items, @Nullable String next) {
+        return new Response(
                 200,
                 "{\"count\":%s,\"_embedded\":{\"%s\":[%s]},\"_links\":{\"previous\":null,\"next\":%s}}"
                         .formatted(
@@ -261,7 +261,8 @@ public final class FakeMollie extends FakeProvider {
                         BigDecimal.valueOf(minor, decimals(payment.currency())).toPlainString());
     }
 
-    private static Reply error(int status, String title, String detail) {
-        return new Reply(status, "{\"status\":%s,\"title\":\"%s\",\"detail\":\"%s\"}".formatted(status, title, detail));
+    private static Response error(int status, String title, String detail) {
+        return new Response(
+                status, "{\"status\":%s,\"title\":\"%s\",\"detail\":\"%s\"}".formatted(status, title, detail));
     }
 }

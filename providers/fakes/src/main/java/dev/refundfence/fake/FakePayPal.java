@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six hours. A refund request that repeats a key gets
- * that refund in its current status; one that repeats only an invoice id is refused. A dispute's status is {@code OPEN} or its outcome
+ * that refund in its current status; one that repeats only an invoice id is rejected. A dispute's status is {@code OPEN} or its outcome
  * code.
  */
 public final class FakePayPal extends FakeProvider {
@@ -188,7 +188,7 @@ public final class FakePayPal extends FakeProvider {
     }
 
     @Override
-    Reply refundOrRefuse(RefundRequest send) {
+    Response refundOrReject(RefundRequest send) {
         Payment payment = payments.get(send.payment());
         if (payment == null) {
             return error(CommonError.NOT_FOUND);
@@ -213,25 +213,25 @@ public final class FakePayPal extends FakeProvider {
     }
 
     @Override
-    Reply successReply(Refund refund) {
-        return new Reply(201, refundJson(refund));
+    Response successResponse(Refund refund) {
+        return new Response(201, refundJson(refund));
     }
 
     @Override
-    Reply replay(RefundRequest send, Reply first) {
-        return findByInvoiceId(send).map(this::successReply).orElse(first);
+    Response replay(RefundRequest send, Response first) {
+        return findByInvoiceId(send).map(this::successResponse).orElse(first);
     }
 
     @Override
-    Reply answerQuery(Request request) {
+    Response answerQuery(Request request) {
         if (request.path().equals(TOKEN_PATH)) {
             return issueToken(request);
         }
         if (request.path().equals(CERTIFICATE_PATH)) {
-            return new Reply(200, SIGNING_KEY.certificate());
+            return new Response(200, SIGNING_KEY.certificate());
         }
         if (request.path().equals("/v1/notifications/webhooks/" + WEBHOOK_ID)) {
-            return new Reply(
+            return new Response(
                     200,
                     subscribedEventTypes.stream()
                             .map(type -> "{\"name\":\"" + type + "\"}")
@@ -241,7 +241,7 @@ public final class FakePayPal extends FakeProvider {
         if (request.path().equals("/v1/customer/disputes")) {
             String id = request.query().getOrDefault("disputed_transaction_id", "");
             String item = disputeStatusByPayment.containsKey(id) ? "{\"dispute_id\":\"PP-" + id + "\"}" : "";
-            return new Reply(200, "{\"items\":[" + item + "]}");
+            return new Response(200, "{\"items\":[" + item + "]}");
         }
         String id = request.pathSegment(4);
         Optional<Payment> payment = Optional.ofNullable(payments.get(id.replaceFirst("^(O|PP-)", "")));
@@ -256,21 +256,21 @@ public final class FakePayPal extends FakeProvider {
             case "disputes" -> payment.map(this::disputeJson);
             default -> Optional.empty();
         };
-        return found.map(body -> new Reply(200, body)).orElse(error(CommonError.NOT_FOUND));
+        return found.map(body -> new Response(200, body)).orElse(error(CommonError.NOT_FOUND));
     }
 
     @Override
-    Reply error(CommonError refusal) {
-        return switch (refusal) {
-            case UNAUTHENTICATED -> new Reply(401, "{\"error\":\"invalid_token\"}");
-            case RATE_LIMITED -> new Reply(429, "{\"name\":\"RATE_LIMIT_REACHED\"}");
+    Response error(CommonError rejection) {
+        return switch (rejection) {
+            case UNAUTHENTICATED -> new Response(401, "{\"error\":\"invalid_token\"}");
+            case RATE_LIMITED -> new Response(429, "{\"name\":\"RATE_LIMIT_REACHED\"}");
             case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST ->
                 error(
                         409,
                         "RESOURCE_CONFLICT",
                         "The server has detected a conflict while processing this request.",
                         "PREVIOUS_REQUEST_IN_PROGRESS");
-            case INTERNAL -> new Reply(500, "{\"name\":\"INTERNAL_SERVER_ERROR\"}");
+            case INTERNAL -> new Response(500, "{\"name\":\"INTERNAL_SERVER_ERROR\"}");
             case NOT_FOUND ->
                 error(404, "RESOURCE_NOT_FOUND", "The specified resource does not exist.", "INVALID_RESOURCE_ID");
         };
@@ -284,15 +284,16 @@ public final class FakePayPal extends FakeProvider {
                 .findFirst();
     }
 
-    private Reply issueToken(Request request) {
+    private Response issueToken(Request request) {
         String login = Base64.getEncoder().encodeToString((CLIENT_ID + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
         if (!request.header("authorization").equals("Basic " + login)
-                || violates(ContractViolation.REFUSES_CREDENTIALS)) {
-            return new Reply(401, "{\"error\":\"invalid_client\"}");
+                || violates(ContractViolation.REJECTS_CREDENTIALS)) {
+            return new Response(401, "{\"error\":\"invalid_client\"}");
         }
         String token = UUID.randomUUID().toString();
         expiryByToken.put("Bearer " + token, now().plus(TOKEN_LIFE));
-        return new Reply(200, "{\"access_token\":\"%s\",\"expires_in\":%s}".formatted(token, TOKEN_LIFE.toSeconds()));
+        return new Response(
+                200, "{\"access_token\":\"%s\",\"expires_in\":%s}".formatted(token, TOKEN_LIFE.toSeconds()));
     }
 
     /** A capture's JSON. {@code namesOrder} is false for a capture that is listed inside its order, and for a sale. */
@@ -390,8 +391,8 @@ public final class FakePayPal extends FakeProvider {
         return ZERO_DECIMAL_CURRENCIES.contains(currency) ? 0 : decimals(currency);
     }
 
-    private static Reply error(int status, String name, String message, String issue) {
-        return new Reply(
+    private static Response error(int status, String name, String message, String issue) {
+        return new Response(
                 status,
                 "{\"name\":\"%s\",\"message\":\"%s\",\"debug_id\":\"1\",\"details\":[{\"issue\":\"%s\"}]}"
                         .formatted(name, message, issue));

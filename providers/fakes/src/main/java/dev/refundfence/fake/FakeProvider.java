@@ -44,12 +44,12 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** What goes wrong with one request for a refund. */
     public enum Fault {
         REQUEST_IS_LOST,
-        REPLY_IS_LOST,
+        RESPONSE_IS_LOST,
         /** A 500 after the refund was made. The Stripe fake replays this 500 to a retry with the same idempotency key. */
         ERROR_AFTER_THE_REFUND,
         /** A proxy's 502 after the refund was made; a retry with the same idempotency key does not get the 502 again. */
         BAD_GATEWAY,
-        /** The reply shows one minor unit more than the fake has refunded. */
+        /** The response shows one minor unit more than the fake has refunded. */
         WRONG_AMOUNT,
         TOO_MANY_REQUESTS,
         KEY_IN_USE
@@ -57,7 +57,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     /** A way in which the fake departs from the provider's documented behaviour, on every request from then on. */
     public enum ContractViolation {
-        REFUSES_CREDENTIALS,
+        REJECTS_CREDENTIALS,
         REFUNDS_A_HUNDREDFOLD,
         IGNORES_KEYS,
         /** Refunds are stored without the metadata and merchant references that their requests had. */
@@ -83,7 +83,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
      */
     record RefundRequest(String payment, String key, long amount, String currency, Map<String, String> references) {}
 
-    private record StoredReply(RefundRequest send, Reply reply, Instant expiresAt) {}
+    private record StoredResponse(RefundRequest send, Response response, Instant expiresAt) {}
 
     private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(1);
 
@@ -92,16 +92,16 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Duration idempotencyKeyLifetime;
-    private final Map<String, StoredReply> repliesByKey = new HashMap<>();
+    private final Map<String, StoredResponse> responsesByKey = new HashMap<>();
     private final Map<String, Deque<Fault>> queuedFaultsByPayment = new HashMap<>();
     private final Map<String, String> initialRefundStatusByPayment = new HashMap<>();
     private final Map<String, Integer> emptyListsLeftByPayment = new HashMap<>();
     private final Set<String> paymentsLackingFunds = new HashSet<>();
-    private final Map<String, Runnable> actionsBeforeReply = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> actionsBeforeResponse = new ConcurrentHashMap<>();
     private final Set<ContractViolation> violations = ConcurrentHashMap.newKeySet();
     private final List<String> events = new ArrayList<>();
     private volatile Consumer<String> refundRequestListener = payment -> {};
-    private volatile BiConsumer<Request, Reply> exchangeListener = (request, reply) -> {};
+    private volatile BiConsumer<Request, Response> exchangeListener = (request, response) -> {};
     private @Nullable URI webhookUrl;
     private volatile Predicate<Request> isOverRateLimit = request -> false;
     private volatile Predicate<Request> failsAtGateway = request -> false;
@@ -138,28 +138,28 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** Null for a request that does not ask for a refund. */
     abstract @Nullable RefundRequest parseRefundRequest(Request request);
 
-    abstract Reply refundOrRefuse(RefundRequest send);
+    abstract Response refundOrReject(RefundRequest send);
 
-    abstract Reply successReply(Refund refund);
+    abstract Response successResponse(Refund refund);
 
     /** Answers a request that does not ask for a refund, such as a query for a payment. */
-    abstract Reply answerQuery(Request request);
+    abstract Response answerQuery(Request request);
 
-    abstract Reply error(CommonError refusal);
+    abstract Response error(CommonError rejection);
 
-    /** Whether this reply is stored under the request's idempotency key, so that a repeated request gets it again. */
-    boolean isKeptForReplay(Reply reply) {
-        return reply.status() < 300;
+    /** Whether this response is stored under the request's idempotency key, so that a repeated request gets it again. */
+    boolean isKeptForReplay(Response response) {
+        return response.status() < 300;
     }
 
-    /** The reply to a refund request that repeats an earlier one, idempotency key included. {@code first} is the stored reply. */
-    Reply replay(RefundRequest send, Reply first) {
-        return new Reply(first.status(), first.body(), true);
+    /** The response to a refund request that repeats an earlier one, idempotency key included. {@code first} is the stored response. */
+    Response replay(RefundRequest send, Response first) {
+        return new Response(first.status(), first.body(), true);
     }
 
-    /** The reply to an authenticated request for an account to which the caller has no access; null for any other request. */
+    /** The response to an authenticated request for an account to which the caller has no access; null for any other request. */
     @Nullable
-    Reply replyIfForbidden(Request request) {
+    Response responseIfForbidden(Request request) {
         return null;
     }
 
@@ -179,7 +179,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     /**
      * The environment variables that configure this fake as the application's provider {@code name}. They also cut the application's waits
-     * between look-ups of a refund from minutes and hours to less than a second.
+     * between lookups of a refund from minutes and hours to less than a second.
      */
     public Map<String, String> environment(String name) {
         Map<String, String> all = new HashMap<>(settings());
@@ -222,7 +222,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /** From now on, each request for which {@code isOverLimit} is true gets the provider's error for its rate limit. */
-    public void refuseAsTooMany(Predicate<Request> isOverLimit) {
+    public void rejectAsTooMany(Predicate<Request> isOverLimit) {
         isOverRateLimit = isOverLimit;
     }
 
@@ -231,7 +231,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         failsAtGateway = fails;
     }
 
-    public void observeRequestsAndReplies(BiConsumer<Request, Reply> listener) {
+    public void observeRequestsAndResponses(BiConsumer<Request, Response> listener) {
         exchangeListener = listener;
     }
 
@@ -277,24 +277,24 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /**
-     * Runs the action once, after the next refund request for this payment was executed and before its reply is sent.
+     * Runs the action once, after the next refund request for this payment was executed and before its response is sent.
      * At Stripe, a request that lists the payment's refunds triggers it too.
      */
-    public void onceBeforeNextReply(String payment, Runnable action) {
-        actionsBeforeReply.put(payment, action);
+    public void onceBeforeNextResponse(String payment, Runnable action) {
+        actionsBeforeResponse.put(payment, action);
     }
 
     public synchronized void forgetIdempotencyKeys() {
-        repliesByKey.clear();
+        responsesByKey.clear();
     }
 
-    final Reply createRefund(RefundRequest send) {
+    final Response createRefund(RefundRequest send) {
         return createRefund(send, initialRefundStatusByPayment.getOrDefault(send.payment(), initialStatus()));
     }
 
-    final Reply createRefund(RefundRequest send, String status) {
+    final Response createRefund(RefundRequest send, String status) {
         long amount = send.amount() * (violates(ContractViolation.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
-        return successReply(addRefundWithEvent(
+        return successResponse(addRefundWithEvent(
                 send.payment(),
                 amount,
                 violates(ContractViolation.DROPS_REFERENCES) ? Map.of() : send.references(),
@@ -343,29 +343,29 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             Request request = Request.of(exchange);
-            Reply reply = answer(request);
-            exchangeListener.accept(request, reply);
-            if (reply.status() > 0) {
-                byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
+            Response response = answer(request);
+            exchangeListener.accept(request, response);
+            if (response.status() > 0) {
+                byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().set("Content-Type", contentType());
-                if (reply.replayed()) {
+                if (response.replayed()) {
                     exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
                 }
-                exchange.sendResponseHeaders(reply.status(), bytes.length);
+                exchange.sendResponseHeaders(response.status(), bytes.length);
                 exchange.getResponseBody().write(bytes);
             }
         }
     }
 
     // Listeners run outside the lock, because they may call this server.
-    private Reply answer(Request request) {
+    private Response answer(Request request) {
         if (failsAtGateway.test(request)) {
-            return Reply.BAD_GATEWAY;
+            return Response.BAD_GATEWAY;
         }
         if (!isAuthenticated(request)) {
             return error(CommonError.UNAUTHENTICATED);
         }
-        Reply forbidden = replyIfForbidden(request);
+        Response forbidden = responseIfForbidden(request);
         if (forbidden != null) {
             return forbidden;
         }
@@ -376,34 +376,35 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         if (send != null) {
             refundRequestListener.accept(send.payment());
         }
-        Reply reply;
+        Response response;
         synchronized (this) {
-            reply = send == null ? answerQuery(request) : answerRefundRequest(send);
+            response = send == null ? answerQuery(request) : answerRefundRequest(send);
         }
-        Runnable action = actionsBeforeReply.remove(send == null ? keyOfActionBeforeReply(request) : send.payment());
+        Runnable action =
+                actionsBeforeResponse.remove(send == null ? keyOfActionBeforeResponse(request) : send.payment());
         if (action != null) {
             action.run();
         }
-        return reply;
+        return response;
     }
 
     /**
-     * The key in {@link #actionsBeforeReply}, a path or a payment id, of the action that must run before the reply to this query is sent.
+     * The key in {@link #actionsBeforeResponse}, a path or a payment id, of the action that must run before the response to this query is sent.
      */
-    String keyOfActionBeforeReply(Request read) {
+    String keyOfActionBeforeResponse(Request read) {
         return read.path();
     }
 
-    private Reply answerRefundRequest(RefundRequest send) {
+    private Response answerRefundRequest(RefundRequest send) {
         Fault fault = queuedFaultsByPayment
                 .getOrDefault(send.payment(), new ArrayDeque<>())
                 .poll();
-        StoredReply stored = violates(ContractViolation.IGNORES_KEYS) ? null : repliesByKey.get(send.key());
+        StoredResponse stored = violates(ContractViolation.IGNORES_KEYS) ? null : responsesByKey.get(send.key());
         if (stored != null && !stored.expiresAt().isAfter(now())) {
             stored = null;
         }
         if (fault == Fault.REQUEST_IS_LOST) {
-            return Reply.CONNECTION_CLOSED;
+            return Response.CONNECTION_CLOSED;
         }
         if (fault == Fault.TOO_MANY_REQUESTS || fault == Fault.KEY_IN_USE) {
             return error(fault == Fault.KEY_IN_USE ? CommonError.KEY_IN_USE : CommonError.RATE_LIMITED);
@@ -411,22 +412,22 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         if (stored != null && !stored.send().equals(send)) {
             return error(CommonError.KEY_OF_ANOTHER_REQUEST);
         }
-        Reply reply = stored == null ? refundAndStoreReply(send, fault) : replay(send, stored.reply());
+        Response response = stored == null ? refundAndStoreResponse(send, fault) : replay(send, stored.response());
         return switch (fault) {
-            case REPLY_IS_LOST -> Reply.CONNECTION_CLOSED;
-            case BAD_GATEWAY -> Reply.BAD_GATEWAY;
+            case RESPONSE_IS_LOST -> Response.CONNECTION_CLOSED;
+            case BAD_GATEWAY -> Response.BAD_GATEWAY;
             case WRONG_AMOUNT ->
-                successReply(refundsOf(send.payment()).getLast().withAmountRaisedBy(1));
-            case null, default -> reply;
+                successResponse(refundsOf(send.payment()).getLast().withAmountRaisedBy(1));
+            case null, default -> response;
         };
     }
 
-    private Reply refundAndStoreReply(RefundRequest send, @Nullable Fault fault) {
-        Reply made = refundOrRefuse(send);
-        Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(CommonError.INTERNAL) : made;
-        Reply kept = isKeptForReplay(sent) ? sent : made;
+    private Response refundAndStoreResponse(RefundRequest send, @Nullable Fault fault) {
+        Response made = refundOrReject(send);
+        Response sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(CommonError.INTERNAL) : made;
+        Response kept = isKeptForReplay(sent) ? sent : made;
         if (isKeptForReplay(kept) && !send.key().isEmpty()) {
-            repliesByKey.put(send.key(), new StoredReply(send, kept, now().plus(idempotencyKeyLifetime)));
+            responsesByKey.put(send.key(), new StoredResponse(send, kept, now().plus(idempotencyKeyLifetime)));
         }
         return sent;
     }

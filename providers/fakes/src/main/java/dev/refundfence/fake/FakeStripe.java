@@ -15,7 +15,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A fake of Stripe. It stores every reply under its idempotency key for a day, errors included. A payment {@code pi_7}
+ * A fake of Stripe. It stores every response under its idempotency key for a day, errors included. A payment {@code pi_7}
  * has the charge {@code ch_7}. A payment that is added as {@code ch_…} or {@code py_…} is a charge without a payment
  * intent.
  *
@@ -37,8 +37,8 @@ public final class FakeStripe extends FakeProvider {
 
     private final Map<String, Long> applicationFees = new HashMap<>();
     private final Map<String, Long> amountsLeftOutOfTotal = new HashMap<>();
-    private final Map<String, String> nextRefusalByPayment = new HashMap<>();
-    private final Map<String, String> lastingRefusalByPayment = new HashMap<>();
+    private final Map<String, String> nextRejectionByPayment = new HashMap<>();
+    private final Map<String, String> lastingRejectionByPayment = new HashMap<>();
     private final Map<String, String> refundReasonByPayment = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> uncapturedAmounts = new HashMap<>();
@@ -149,7 +149,7 @@ public final class FakeStripe extends FakeProvider {
         connectedSellers.add(seller);
     }
 
-    /** Until {@link #topUpSeller}, a refund of the seller's direct charge stays pending, and the reversal of a transfer is refused. */
+    /** Until {@link #topUpSeller}, a refund of the seller's direct charge stays pending, and the reversal of a transfer is rejected. */
     public synchronized void emptySellerBalance(String seller) {
         sellersWithoutFunds.add(seller);
     }
@@ -170,7 +170,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    synchronized @Nullable Reply replyIfForbidden(Request request) {
+    synchronized @Nullable Response responseIfForbidden(Request request) {
         String seller = accountOf(request);
         return seller.isEmpty() || connectedSellers.contains(seller)
                 ? null
@@ -205,7 +205,7 @@ public final class FakeStripe extends FakeProvider {
         refundCurrencies.put(payment, currency);
     }
 
-    /** Every reply and event shows this payment's refunds with this many minor units more than was refunded. */
+    /** Every response and event shows this payment's refunds with this many minor units more than was refunded. */
     public synchronized void overstateRefunds(String payment, long more) {
         overstatementByPayment.put(payment, more);
     }
@@ -220,19 +220,19 @@ public final class FakeStripe extends FakeProvider {
         amountsLeftOutOfTotal.put(payment, amount);
     }
 
-    /** Runs the action once, during the next GET of this payment intent: after its reply is built and before that is sent. */
+    /** Runs the action once, during the next GET of this payment intent: after its response is built and before that is sent. */
     public void duringNextPaymentRead(String payment, Runnable action) {
-        onceBeforeNextReply("/v1/payment_intents/" + payment, action);
+        onceBeforeNextResponse("/v1/payment_intents/" + payment, action);
     }
 
     /** The next refund request for this payment, replays aside, gets a 400 whose {@code error} object has these JSON fields. */
-    public synchronized void refuseNext(String payment, String errorFields) {
-        nextRefusalByPayment.put(payment, errorFields);
+    public synchronized void rejectNext(String payment, String errorFields) {
+        nextRejectionByPayment.put(payment, errorFields);
     }
 
-    /** Like {@link #refuseNext}, but for every refund request of this payment from now on. */
-    public synchronized void refuseAlways(String payment, String errorFields) {
-        lastingRefusalByPayment.put(payment, errorFields);
+    /** Like {@link #rejectNext}, but for every refund request of this payment from now on. */
+    public synchronized void rejectAlways(String payment, String errorFields) {
+        lastingRejectionByPayment.put(payment, errorFields);
     }
 
     /** This payment's pending, cancelled or failed refunds show {@code reason} as their {@code pending_reason} or {@code failure_reason}. */
@@ -275,7 +275,7 @@ public final class FakeStripe extends FakeProvider {
     @Override
     boolean isAuthenticated(Request request) {
         return request.header("authorization").startsWith("Bearer sk_test_")
-                && !violates(ContractViolation.REFUSES_CREDENTIALS);
+                && !violates(ContractViolation.REJECTS_CREDENTIALS);
     }
 
     @Override
@@ -295,11 +295,11 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    Reply refundOrRefuse(RefundRequest send) {
-        String refusal =
-                lastingRefusalByPayment.getOrDefault(send.payment(), nextRefusalByPayment.remove(send.payment()));
-        if (refusal != null) {
-            return error(400, "invalid_request_error", refusal);
+    Response refundOrReject(RefundRequest send) {
+        String rejection =
+                lastingRejectionByPayment.getOrDefault(send.payment(), nextRejectionByPayment.remove(send.payment()));
+        if (rejection != null) {
+            return error(400, "invalid_request_error", rejection);
         }
         if (!payments.containsKey(send.payment())) {
             return error(CommonError.NOT_FOUND);
@@ -322,7 +322,7 @@ public final class FakeStripe extends FakeProvider {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
         }
         if (send.amount() > left) {
-            // Stripe refuses too large an amount without an error code. Only the message shows whether an earlier
+            // Stripe rejects too large an amount without an error code. Only the message shows whether an earlier
             // refund is the cause.
             String limit = paidOrPendingTotal(send.payment()) > 0 ? "unrefunded amount on charge" : "charge amount";
             return error(
@@ -366,22 +366,22 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    Reply successReply(Refund refund) {
-        return new Reply(200, refundJson(refund));
+    Response successResponse(Refund refund) {
+        return new Response(200, refundJson(refund));
     }
 
     @Override
-    boolean isKeptForReplay(Reply reply) {
+    boolean isKeptForReplay(Response response) {
         return true;
     }
 
     @Override
-    String keyOfActionBeforeReply(Request read) {
+    String keyOfActionBeforeResponse(Request read) {
         return read.path().equals("/v1/refunds") ? namedPayment(read.query()) : read.path();
     }
 
     @Override
-    Reply answerQuery(Request request) {
+    Response answerQuery(Request request) {
         String named = namedPayment(request.query());
         if (request.pathSegment(2).equals("balance")) {
             return balanceJson == null
@@ -389,7 +389,7 @@ public final class FakeStripe extends FakeProvider {
                             403,
                             "invalid_request_error",
                             "\"message\":\"The provided key lacks the permission rak_balance_read\"")
-                    : new Reply(200, balanceJson);
+                    : new Response(200, balanceJson);
         }
         String id = request.pathSegment(3);
         String queried = findRefund(id).map(Refund::payment).orElse(id.isEmpty() ? named : paymentOf(id));
@@ -402,20 +402,22 @@ public final class FakeStripe extends FakeProvider {
         if (request.pathSegment(2).equals("refunds")) {
             return request.pathSegment(3).isEmpty()
                     ? refundsPage(named, request)
-                    : findRefund(request.pathSegment(3)).map(this::successReply).orElse(error(CommonError.NOT_FOUND));
+                    : findRefund(request.pathSegment(3))
+                            .map(this::successResponse)
+                            .orElse(error(CommonError.NOT_FOUND));
         }
         Payment payment = payments.get(named + request.pathSegment(3));
         if (payment == null || isCharge(request.pathSegment(3))) {
             return error(CommonError.NOT_FOUND);
         }
         return request.pathSegment(2).equals("disputes")
-                ? listReply(List.of(disputeJson(payment)), false)
-                : intentReply(payment, "latest_charge".equals(request.query().get("expand[]")));
+                ? listResponse(List.of(disputeJson(payment)), false)
+                : intentResponse(payment, "latest_charge".equals(request.query().get("expand[]")));
     }
 
     @Override
-    Reply error(CommonError refusal) {
-        return switch (refusal) {
+    Response error(CommonError rejection) {
+        return switch (rejection) {
             case UNAUTHENTICATED -> error(401, "invalid_request_error", "\"message\":\"Invalid API Key provided\"");
             case RATE_LIMITED -> error(429, "invalid_request_error", "\"code\":\"rate_limit\"");
             case KEY_IN_USE -> error(409, "idempotency_error", "\"code\":\"idempotency_key_in_use\"");
@@ -425,14 +427,14 @@ public final class FakeStripe extends FakeProvider {
         };
     }
 
-    private Reply refundsPage(String payment, Request request) {
+    private Response refundsPage(String payment, Request request) {
         String after = request.query().get("starting_after");
         int limit = Integer.parseInt(request.query().getOrDefault("limit", "10"));
         List<Refund> rest = listNewestFirstUnlessHidden(payment).stream()
                 .dropWhile(refund -> after != null && !refund.id().equals(after))
                 .skip(after == null ? 0 : 1)
                 .toList();
-        return listReply(rest.stream().limit(limit).map(this::refundJson).toList(), rest.size() > limit);
+        return listResponse(rest.stream().limit(limit).map(this::refundJson).toList(), rest.size() > limit);
     }
 
     /** The payment that a request names by {@code payment_intent} or by {@code charge}; Stripe accepts either for the same payment. */
@@ -454,10 +456,10 @@ public final class FakeStripe extends FakeProvider {
         return isCharge(payment) ? "null" : "\"" + payment + "\"";
     }
 
-    private Reply chargeById(String id) {
+    private Response chargeById(String id) {
         if (failedChargeIds.contains(id)) {
             String payment = paymentOf(id.substring(0, id.length() - FAILED_CHARGE_SUFFIX.length()));
-            return new Reply(200, """
+            return new Response(200, """
                 {"id":"%s","object":"charge","status":"failed","payment_intent":%s,"currency":"%s","amount":%s,\
                 "amount_captured":0,"amount_refunded":0,"disputed":false}\
                 """.formatted(
@@ -467,7 +469,7 @@ public final class FakeStripe extends FakeProvider {
                             payment(payment).captured()));
         }
         Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
-        return payment == null ? error(CommonError.NOT_FOUND) : new Reply(200, chargeJson(payment));
+        return payment == null ? error(CommonError.NOT_FOUND) : new Response(200, chargeJson(payment));
     }
 
     private String chargeJson(Payment payment) {
@@ -488,15 +490,15 @@ public final class FakeStripe extends FakeProvider {
                         directChargeFees.containsKey(id) ? directChargeFees.get(id) : applicationFees.get(id));
     }
 
-    private Reply intentReply(Payment payment, boolean withCharge) {
+    private Response intentResponse(Payment payment, boolean withCharge) {
         String id = payment.id();
         if (uncollectedStatusByPayment.containsKey(id)) {
-            return new Reply(200, """
+            return new Response(200, """
                 {"id":"%s","object":"payment_intent","status":"%s","amount":%s,"amount_received":0,"currency":"%s"}\
                 """.formatted(
                             id, uncollectedStatusByPayment.get(id), payment.captured(), lowerCaseCurrencyOf(id)));
         }
-        return new Reply(200, """
+        return new Response(200, """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
             """.formatted(
                 id,
@@ -565,12 +567,12 @@ public final class FakeStripe extends FakeProvider {
                 + "}}";
     }
 
-    private static Reply listReply(List<String> items, boolean hasMore) {
-        return new Reply(
+    private static Response listResponse(List<String> items, boolean hasMore) {
+        return new Response(
                 200, "{\"object\":\"list\",\"has_more\":" + hasMore + ",\"data\":[" + String.join(",", items) + "]}");
     }
 
-    private static Reply error(int status, String type, String more) {
-        return new Reply(status, "{\"error\":{\"type\":\"" + type + "\"," + more + "}}");
+    private static Response error(int status, String type, String more) {
+        return new Response(status, "{\"error\":{\"type\":\"" + type + "\"," + more + "}}");
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A fake provider's payments, refunds and disputes: what has really happened to the money, whatever its replies said. Amounts are in ISO
+ * A fake provider's payments, refunds and disputes: what has really happened to the money, whatever its responses said. Amounts are in ISO
  * 4217's minor units, except that the Stripe fake uses Stripe's own. Thread-safe.
  */
 public abstract class ProviderRecords {

@@ -13,7 +13,7 @@ import java.util.Map;
 /** A signed webhook. The names of its headers are in lower case. */
 public record Webhook(Map<String, String> headers, String body) {
 
-    /** Posts the webhook once, and returns the HTTP status; zero if no reply came. */
+    /** Posts the webhook once, and returns the HTTP status; zero if no response came. */
     public int postTo(HttpClient client, URI address) throws InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(address)
                 .timeout(Duration.ofSeconds(10))

@@ -39,7 +39,7 @@ record BatchChart(
             Outcome.WAITING,
             Outcome.WITHDRAWN,
             Outcome.SKIPPED,
-            Outcome.REFUSED);
+            Outcome.REJECTED);
 
     public List<BarPart> parts() {
         List<BarPart> parts = new ArrayList<>();
@@ -59,17 +59,17 @@ record BatchChart(
         return lineCount(Outcome.PAID);
     }
 
-    public int refused() {
-        return lineCount(Outcome.REFUSED);
+    public int rejected() {
+        return lineCount(Outcome.REJECTED);
     }
 
     public int withdrawn() {
         return lineCount(Outcome.WITHDRAWN);
     }
 
-    /** The number of lines that are to be paid: all except the refused, the withdrawn and the skipped ones. */
+    /** The number of lines that are to be paid: all except the rejected, the withdrawn and the skipped ones. */
     public int payable() {
-        return progress.batch().lines() - refused() - withdrawn() - lineCount(Outcome.SKIPPED);
+        return progress.batch().lines() - rejected() - withdrawn() - lineCount(Outcome.SKIPPED);
     }
 
     public int unpaid() {

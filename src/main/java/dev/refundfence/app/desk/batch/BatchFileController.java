@@ -6,7 +6,7 @@ import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.batch.BatchFileService.Received;
 import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.batch.ExportSummary;
-import dev.refundfence.app.batch.RefusedFileException;
+import dev.refundfence.app.batch.InvalidFileException;
 import dev.refundfence.app.desk.page.CsvExports;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
@@ -98,8 +98,8 @@ public class BatchFileController {
                 case Received.Waiting(String fileId) ->
                     "redirect:" + COLUMNS_PATH + "?file=" + fileId + "&caller=" + CurrentUser.encode(caller);
             };
-        } catch (RefusedFileException refused) {
-            model.addAttribute("caller", caller).addAttribute(Notice.ATTRIBUTE, notice(refused));
+        } catch (InvalidFileException rejected) {
+            model.addAttribute("caller", caller).addAttribute(Notice.ATTRIBUTE, notice(rejected));
             return form(model);
         }
     }
@@ -137,15 +137,15 @@ public class BatchFileController {
         }
         Notice notice;
         if (!form.hasSeenStatuses() || form.lacksStatuses()) {
-            notice = Notice.refusal(message("export.tick_statuses"));
+            notice = Notice.rejection(message("export.tick_statuses"));
         } else {
             try {
                 return redirectToBatch(
                         files.uploadWaitingFile(caller, user.name(), file, form.toMapping())
                                 .orElseThrow(BatchFileController::fileIsGone),
                         redirect);
-            } catch (RefusedFileException refused) {
-                notice = notice(refused);
+            } catch (InvalidFileException rejected) {
+                notice = notice(rejected);
             }
         }
         ExportSummary export = files.summarizeWaitingFile(
@@ -172,14 +172,14 @@ public class BatchFileController {
         return BatchPagesController.redirectToBatch(uploaded.batch().id());
     }
 
-    private static Notice notice(RefusedFileException refused) {
+    private static Notice notice(InvalidFileException rejected) {
         Message why = new Message(
-                Message.translatedSummary(refused.code().word()),
-                Message.toSentence(String.valueOf(refused.getMessage())));
-        return Notice.refusal(
-                refused.code() == BatchProblem.MAPPING_INVALID
+                Message.translatedSummary(rejected.code().word()),
+                Message.toSentence(String.valueOf(rejected.getMessage())));
+        return Notice.rejection(
+                rejected.code() == BatchProblem.MAPPING_INVALID
                         ? why
-                        : why.prefixedWith(message("batch_upload.refused")));
+                        : why.prefixedWith(message("batch_upload.rejected")));
     }
 
     private static ProblemException fileIsGone() {

@@ -185,7 +185,7 @@ class BatchPagesController {
                                 .collect(
                                         Collectors.toMap(count -> count.getKey().word(), count -> count.getValue())))
                 .addObject("firstWarned", reports.lines(id, LineVerdict.NEEDS_CONFIRMATION, 0, PREVIEWED_LINES))
-                .addObject("refused", reports.lines(id, LineVerdict.REFUSED, 0, PREVIEWED_LINES))
+                .addObject("rejected", reports.lines(id, LineVerdict.REJECTED, 0, PREVIEWED_LINES))
                 .addObject("ready", reports.lines(id, LineVerdict.READY, 0, PREVIEWED_LINES / 2));
     }
 
@@ -279,7 +279,7 @@ class BatchPagesController {
     String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
         Batch batch = findOrThrow(id);
         if (batch.pause() != null && !batch.changedAt().equals(seen)) {
-            Notice.flashRefusal(redirect, message("batch.paused_again"));
+            Notice.flashRejection(redirect, message("batch.paused_again"));
             return redirectToBatch(id);
         }
         return redirectWithNotice(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
@@ -345,7 +345,7 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         if (!started && findOrThrow(id).startedAt() != null) {
-            Notice.flashRefusal(redirect, message("batch_cancel.started_meanwhile"));
+            Notice.flashRejection(redirect, message("batch_cancel.started_meanwhile"));
             return "redirect:/desk/batch/cancel?id=" + id;
         }
         String why = ResolutionBody.requireText("reason", reason.strip());
@@ -354,8 +354,9 @@ class BatchPagesController {
 
     private static String redirectWithNotice(
             long id, Answer answer, @Nullable String successText, RedirectAttributes redirect) {
-        if (answer instanceof Answer.Refused refused) {
-            Notice.flashRefusal(redirect, message("obstacle." + refused.reason().word()));
+        if (answer instanceof Answer.Rejected rejected) {
+            Notice.flashRejection(
+                    redirect, message("obstacle." + rejected.reason().word()));
         } else if (successText != null) {
             Notice.flashSuccess(redirect, successText);
         }

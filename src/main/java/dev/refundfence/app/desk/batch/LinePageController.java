@@ -15,7 +15,7 @@ import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.RefundState;
 import java.util.Optional;
 import java.util.Set;
@@ -74,7 +74,7 @@ class LinePageController {
 
     private static boolean mayStillBePaid(FoundLine.Status status) {
         return switch (status) {
-            case WAITING, PAUSED, NOT_APPROVED, CANCELLED, NOT_CONFIRMED, REFUSED -> true;
+            case WAITING, PAUSED, NOT_APPROVED, CANCELLED, NOT_CONFIRMED, REJECTED -> true;
             case REQUESTED, REPLACED, WITHDRAWN, ALREADY_REFUNDED, LEFT_OUT -> false;
         };
     }
@@ -93,13 +93,14 @@ class LinePageController {
         if (!found.hasOwnKey()) {
             throw DeskProblem.DESK_FORM.exception("line.no_own_key");
         }
-        CancelAnswer answer = withdrawals.withdrawLine(id, line, user.name(), why);
-        if (answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest) {
+        CancellationResult answer = withdrawals.withdrawLine(id, line, user.name(), why);
+        if (answer instanceof CancellationResult.Cancelled
+                || answer instanceof CancellationResult.CancelledBeforeRequest) {
             Notice.flashSuccess(redirect, message("line.was_withdrawn"));
-        } else if (answer instanceof CancelAnswer.InProgress) {
-            Notice.flashRefusal(redirect, message("line.in_progress"));
+        } else if (answer instanceof CancellationResult.InProgress) {
+            Notice.flashRejection(redirect, message("line.in_progress"));
         } else {
-            Notice.flashRefusal(redirect, message("line.too_late"));
+            Notice.flashRejection(redirect, message("line.too_late"));
         }
         return "redirect:" + user.lineLink(found.position());
     }

@@ -103,7 +103,7 @@ public final class DeskLogins {
                         .usernameParameter("name")
                         .authenticationDetailsSource(RequestSecurityChecks::remoteIp)
                         .successHandler(this::finishPasswordLogin)
-                        .failureHandler(DeskLogins::redirectAfterRefusedPassword))
+                        .failureHandler(DeskLogins::redirectAfterRejectedPassword))
                 .logout(logout -> logout.logoutUrl("/desk/logout")
                         // A site on another port may have planted a second session cookie, so every session that a
                         // cookie of the request names is deleted.
@@ -127,10 +127,10 @@ public final class DeskLogins {
         response.sendRedirect(request.getContextPath() + pageAfterLogin(request));
     }
 
-    private static void redirectAfterRefusedPassword(
-            HttpServletRequest request, HttpServletResponse response, AuthenticationException refusal)
+    private static void redirectAfterRejectedPassword(
+            HttpServletRequest request, HttpServletResponse response, AuthenticationException rejection)
             throws IOException {
-        String why = refusal instanceof PasswordAuthenticator.TooManyLoginsException ? "too_many" : "wrong";
+        String why = rejection instanceof PasswordAuthenticator.TooManyLoginsException ? "too_many" : "wrong";
         response.sendRedirect(request.getContextPath() + LOGIN_PAGE + "?why=" + why + "&next="
                 + CurrentUser.encode(pageAfterLogin(request)));
     }
@@ -168,7 +168,8 @@ public final class DeskLogins {
                 authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION_ID, account, request);
         String next = LoginController.safeRedirectTarget(
                 String.valueOf(request.getSession().getAttribute(PAGE_AFTER_LOGIN)));
-        // The session holds the identity provider's tokens. It ends before the role check, so a refused login leaves no
+        // The session holds the identity provider's tokens. It ends before the role check, so a rejected login leaves
+        // no
         // tokens stored.
         request.getSession().invalidate();
         Grant grant =
@@ -183,9 +184,9 @@ public final class DeskLogins {
     }
 
     private static ProblemException signOnProblem(AuthenticationException failure) {
-        return failure instanceof OAuth2AuthenticationException refusal
-                        && refusal.getError().getErrorCode().equals("authorization_request_not_found")
-                ? DeskProblem.DESK_SIGN_ON.exception("login.sso_refused")
+        return failure instanceof OAuth2AuthenticationException rejection
+                        && rejection.getError().getErrorCode().equals("authorization_request_not_found")
+                ? DeskProblem.DESK_SIGN_ON.exception("login.sso_rejected")
                 : SingleSignOn.logAndExplainFailedLogin(failure);
     }
 
@@ -258,11 +259,11 @@ public final class DeskLogins {
             return fresh == null
                     ? null
                     : sso.recordClaimsAndGetOperator(grant(fresh).claims());
-        } catch (ProblemException refused) {
-            if (refused.status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
-                throw refused;
+        } catch (ProblemException rejected) {
+            if (rejected.status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
+                throw rejected;
             }
-            LOG.warn("a session of the single sign-on ends: {}", refused.detail());
+            LOG.warn("a session of the single sign-on ends: {}", rejected.detail());
             return null;
         }
     }

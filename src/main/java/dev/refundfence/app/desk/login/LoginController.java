@@ -62,10 +62,10 @@ public class LoginController {
     private static @Nullable Notice noticeFor(String why) {
         return switch (why) {
             case "ended" -> new Notice(true, message("login.ended"));
-            case "unsaved" -> Notice.refusal(message("login.unsaved"));
+            case "unsaved" -> Notice.rejection(message("login.unsaved"));
             case "out" -> new Notice(true, message("login.out"));
-            case "wrong" -> Notice.refusal(message("login.wrong"));
-            case "too_many" -> Notice.refusal(message("login.too_many"));
+            case "wrong" -> Notice.rejection(message("login.wrong"));
+            case "too_many" -> Notice.rejection(message("login.too_many"));
             default -> null;
         };
     }

@@ -57,10 +57,10 @@ public final class Labels {
             case null -> "other";
             case "cancelled", "merchant_request" -> "canceled";
             case "capture_fully_refunded" -> "charge_already_refunded";
-            case "refund_amount_exceeded", "amount_refused" -> "amount_too_large";
+            case "refund_amount_exceeded", "amount_declined" -> "amount_too_large";
             case "refund_amount_too_low" -> "amount_too_small";
             case "refund_time_limit_exceeded" -> "refund_window_expired";
-            case "partial_refund_not_allowed" -> "partial_refund_refused";
+            case "partial_refund_not_allowed" -> "partial_refund_declined";
             case "expired_card" -> "expired_or_canceled_card";
             default -> code;
         };
@@ -89,7 +89,11 @@ public final class Labels {
         return switch (cause) {
             case "proposed", "held_approval" -> "approve";
             case "returned", "unpaid" -> "contact";
-            case "paid_twice", "booking_differs", "not_paid_after_all", "exceeds_captured", "hint_unproven" -> "check";
+            case "paid_twice",
+                    "recorded_refund_mismatch",
+                    "not_paid_after_all",
+                    "exceeds_captured",
+                    "report_unconfirmed" -> "check";
 
             case "held_disputed" -> "held";
             case "insufficient_balance" -> "top_up";
@@ -253,8 +257,8 @@ public final class Labels {
                 : name + ": " + JsonMapper.shared().writeValueAsString(value);
     }
 
-    /** Why a line of a batch is refused, and how to correct it. */
-    public static Message refusalReason(LineResult line) {
+    /** Why a line of a batch is rejected, and how to correct it. */
+    public static Message rejectionReason(LineResult line) {
         String code = String.valueOf(line.code());
         // The English detail is not capitalized, because it begins with the name of a CSV column.
         return Messages.exists("fix." + code) || Messages.exists("request." + code)

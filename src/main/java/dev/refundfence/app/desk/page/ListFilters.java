@@ -14,7 +14,7 @@ public record ListFilters(Map<String, String> values) {
 
     private static final int MAX_VALUE_LENGTH = 255;
 
-    /** Refuses a parameter whose name is not in {@code known}, because ignoring a misspelt filter would list too many rows. */
+    /** Rejects a parameter whose name is not in {@code known}, because ignoring a misspelt filter would list too many rows. */
     public static ListFilters of(Map<String, String> given, List<String> known) {
         Map<String, String> values = new LinkedHashMap<>();
         given.forEach((name, value) -> {
@@ -39,7 +39,7 @@ public record ListFilters(Map<String, String> values) {
         return values.get(name);
     }
 
-    /** Parses a filter; null if it is absent. A malformed one is refused with the message whose key is {@code rule}. */
+    /** Parses a filter; null if it is absent. A malformed one is rejected with the message whose key is {@code rule}. */
     public <T> @Nullable T parse(String name, Function<String, @Nullable T> parser, String rule) {
         String text = get(name);
         T value;

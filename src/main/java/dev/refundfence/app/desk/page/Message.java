@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.springframework.util.StringUtils;
 
 /**
- * A text for the user, mostly about a refusal. Either part may be empty.
+ * A text for the user, mostly about a rejection. Either part may be empty.
  *
  * @param text in the user's language
  * @param english technical detail that follows the text, and exists only in English
@@ -28,19 +28,19 @@ public record Message(String text, String english) implements Serializable {
                 : new Message(translatedSummary(problem.code()), toSentence(problem.detail()));
     }
 
-    /** Why a request for a refund is refused, and what to do. */
-    public static Message of(RequestResult refused, Money requested, CurrentUser user) {
-        Long leftMinor = refused.refundableMinor();
+    /** Why a request for a refund is rejected, and what to do. */
+    public static Message of(RequestResult rejected, Money requested, CurrentUser user) {
+        Long leftMinor = rejected.refundableMinor();
         if (leftMinor != null) {
             return of(message(
                     "new_refund.too_much",
                     user.money(requested.minor(), requested.currency()),
                     user.money(leftMinor, requested.currency())));
         }
-        String code = String.valueOf(refused.code());
+        String code = String.valueOf(rejected.code());
         return Messages.exists("request." + code)
                 ? of(message("request." + code))
-                : new Message(translatedSummary(code), toSentence(String.valueOf(refused.detail())));
+                : new Message(translatedSummary(code), toSentence(String.valueOf(rejected.detail())));
     }
 
     /** Like {@link #of(ProblemException)}, but not capitalized, so that it can follow a colon. */
@@ -50,13 +50,13 @@ public record Message(String text, String english) implements Serializable {
                 : new Message(translatedSummary(problem.code()), problem.detail() + ".");
     }
 
-    /** Why an operator's action is refused. Common error codes have a translated message, and the others show their detail. */
-    public static Message refusal(ProblemException refused, CurrentUser user) {
-        String code = refused.code();
-        Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
-        return Messages.exists("refusal." + code)
-                ? of(message("refusal." + code, user.duration(wait.plusSeconds(1))))
-                : of(refused);
+    /** Why an operator's action is rejected. Common error codes have a translated message, and the others show their detail. */
+    public static Message rejection(ProblemException rejected, CurrentUser user) {
+        String code = rejected.code();
+        Duration wait = Objects.requireNonNullElse(rejected.retryAfter(), Duration.ZERO);
+        return Messages.exists("rejection." + code)
+                ? of(message("rejection." + code, user.duration(wait.plusSeconds(1))))
+                : of(rejected);
     }
 
     /** A translated summary of an error code, to go before the error's English detail. Empty in English, where the detail suffices. */

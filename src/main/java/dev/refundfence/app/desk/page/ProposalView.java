@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     provider last reported otherwise
  * @param mayBeCountedTwice whether the decision confirms an outflow that the calling service reported, such as a lost dispute, although
  *     another report contradicts that outflow
- * @param outdated whether the facts have changed since it was proposed, so that its approval would be refused
+ * @param outdated whether the facts have changed since it was proposed, so that its approval would be rejected
  */
 public record ProposalView(
         ResolutionRow proposal,

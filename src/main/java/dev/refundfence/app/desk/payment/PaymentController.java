@@ -68,7 +68,7 @@ class PaymentController {
     private final Payments balances;
     private final RefundSearch refunds;
     private final LineSearch lines;
-    private final RejectedRequests rejected;
+    private final RejectedRequests rejectedRequests;
     private final Resolutions resolutions;
     private final ReviewService service;
     private final Registrations registrations;
@@ -79,7 +79,7 @@ class PaymentController {
             Payments balances,
             RefundSearch refunds,
             LineSearch lines,
-            RejectedRequests rejected,
+            RejectedRequests rejectedRequests,
             Resolutions resolutions,
             ReviewService service,
             Registrations registrations,
@@ -92,7 +92,7 @@ class PaymentController {
         this.balances = balances;
         this.refunds = refunds;
         this.lines = lines;
-        this.rejected = rejected;
+        this.rejectedRequests = rejectedRequests;
     }
 
     /** {@code suggest} is the amount in minor units that the form for a new refund starts with, instead of all that is left. */
@@ -131,8 +131,8 @@ class PaymentController {
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
-        } catch (ProblemException refused) {
-            return DecisionForm.withRefusal(page(payment, null, form, null, user), refused, user);
+        } catch (ProblemException rejected) {
+            return DecisionForm.withRejection(page(payment, null, form, null, user), rejected, user);
         }
     }
 
@@ -143,7 +143,7 @@ class PaymentController {
             @Nullable Long suggestedMinor,
             CurrentUser user) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
-        // and is refused, so nobody decides on facts that the page did not show.
+        // and is rejected, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
         if (reviewState == null) {
             throw notFound();
@@ -151,7 +151,7 @@ class PaymentController {
         // Lines before refunds, so that a line that becomes a refund in between is not missing from both.
         LineSearch.Matches batchLines = lines.ofPayment(payment.caller(), payment.paymentId());
         PaymentQueries.Details details = detailsOrThrow(payment);
-        List<RejectedRequests.RejectedRequest> rejections = rejected.ofPayment(
+        List<RejectedRequests.RejectedRequest> rejections = rejectedRequests.ofPayment(
                 payment.caller().value(),
                 Stream.concat(
                                 Stream.of(details.stored().payment().paymentId()),
@@ -279,7 +279,7 @@ class PaymentController {
     private List<BarPart> barParts(StoredPayment stored, ReviewState reviewState) {
         Map<String, Long> outside =
                 balances
-                        .outsideMoney(
+                        .externalMoney(
                                 stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
                         .stream()
                         .filter(entry -> entry.outflow().lowersBalance())

@@ -97,7 +97,7 @@ class RefundDialogController {
         if (wasSentBefore(result)) {
             return new ModelAndView(redirectToEarlierRefund(result, user, redirect));
         }
-        if (result.status().equals("refused")) {
+        if (result.status().equals("rejected")) {
             return askForAmountAgain(page, amount, Message.of(result, new Money(minor, currency), user));
         }
         var others = refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1);
@@ -120,13 +120,13 @@ class RefundDialogController {
         }
         var refund = new OperatorRefund(
                 shown.caller(), shown.key(), shown.id(), shown.minor(), shown.currency(), why, false, shown.seen());
-        // A dry run first, because a stored refusal would show as a failed refund beside the one of the first tab.
+        // A dry run first, because a stored rejection would show as a failed refund beside the one of the first tab.
         RequestResult result = service.request(refund, true, user.name());
         if (result.status().equals("accepted")) {
             // The balance alone would miss a waiting 20.00 that was withdrawn and made anew in another tab.
             if (!newestOtherRefund(new Caller(shown.caller()), shown.id(), shown.key())
                     .equals(shown.newest())) {
-                Notice.flashRefusal(redirect, message("request.balance_changed"));
+                Notice.flashRejection(redirect, message("request.balance_changed"));
                 return "redirect:" + user.paymentLink(shown.caller(), shown.id());
             }
             result = shown.alone()
@@ -136,10 +136,10 @@ class RefundDialogController {
         if (wasSentBefore(result)) {
             return redirectToEarlierRefund(result, user, redirect);
         }
-        if (result.status().equals("refused")) {
+        if (result.status().equals("rejected")) {
             redirect.addFlashAttribute(
                     Notice.ATTRIBUTE,
-                    Notice.refusal(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
+                    Notice.rejection(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
             return "redirect:" + user.paymentLink(shown.caller(), shown.id());
         }
         Notice.flashSuccess(
@@ -164,9 +164,9 @@ class RefundDialogController {
         return "redirect:" + user.refundLink(result.caller(), result.operationKey());
     }
 
-    /** With a new key, because a refusal can use up its key. */
+    /** With a new key, because a rejection can use up its key. */
     private static ModelAndView askForAmountAgain(ModelAndView page, String amount, Message why) {
         return page.addObject("refundForm", RefundForm.withNewKey(amount))
-                .addObject(Notice.ATTRIBUTE, Notice.refusal(why));
+                .addObject(Notice.ATTRIBUTE, Notice.rejection(why));
     }
 }

@@ -1,4 +1,4 @@
-/** A payment's page, and the look-up of a payment at its provider. */
+/** A payment's page, and the lookup of a payment at its provider. */
 @NullMarked
 package dev.refundfence.app.desk.payment;
 

@@ -88,7 +88,7 @@ public record DecisionForm(
                 paid.currency().equals(requestedCurrency) ? "" : paid.currency()));
     }
 
-    /** Whether the operator has sent this form, which is shown again because it was refused. */
+    /** Whether the operator has sent this form, which is shown again because it was rejected. */
     public boolean wasSent() {
         return !version.isEmpty();
     }
@@ -127,7 +127,7 @@ public record DecisionForm(
                 chosen == Resolution.MOVE_PAYMENT ? selectedId(".+") : null);
     }
 
-    /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the version has changed. */
+    /** The form to show after a rejection: the typed text stays, but the chosen resolution is cleared if the version has changed. */
     public DecisionForm withChoiceClearedIfOutdated(ReviewState now) {
         return version.equals(now.version())
                 ? this
@@ -140,11 +140,11 @@ public record DecisionForm(
                 redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
     }
 
-    public static ModelAndView withRefusal(ModelAndView page, ProblemException refused, CurrentUser user) {
-        page.setStatus(HttpStatusCode.valueOf(refused.status()));
+    public static ModelAndView withRejection(ModelAndView page, ProblemException rejected, CurrentUser user) {
+        page.setStatus(HttpStatusCode.valueOf(rejected.status()));
         return page.addObject(
                 Notice.ATTRIBUTE,
-                Notice.refusal(Message.refusal(refused, user).prefixedWith(message("decide.not_saved"))));
+                Notice.rejection(Message.rejection(rejected, user).prefixedWith(message("decide.not_saved"))));
     }
 
     private String selectedId(String pattern) {

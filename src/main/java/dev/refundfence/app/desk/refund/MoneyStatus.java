@@ -14,7 +14,7 @@ import dev.refundfence.provider.StopReason;
  * operator is needed, and never whether the refund was paid.
  *
  * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the caller told us. One
- * was stopped before it was sent to the provider, and is {@link #IN_REVIEW_UNPAID}. The other was sent and the reply was lost, so it is
+ * was stopped before it was sent to the provider, and is {@link #IN_REVIEW_UNPAID}. The other was sent and the response was lost, so it is
  * {@link #IN_REVIEW_UNKNOWN}.
  */
 public enum MoneyStatus implements LowerCaseEnum {
@@ -87,11 +87,11 @@ public enum MoneyStatus implements LowerCaseEnum {
 
     /** The status of a refund that is stored as paid: {@code recorded}, unless operators must check a report that contradicts it. */
     private static MoneyStatus ofPaid(RefundViewModel view, MoneyStatus recorded) {
-        if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
+        if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.REPORT_UNCONFIRMED)) {
             return IN_REVIEW_UNKNOWN;
         }
-        boolean differs =
-                view.hasOpenCase(CaseReason.BOOKING_DIFFERS) || view.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
+        boolean differs = view.hasOpenCase(CaseReason.RECORDED_REFUND_MISMATCH)
+                || view.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
         return differs && view.hasCompletedProviderPayout() ? REPORTED_PAID : recorded;
     }
 
@@ -122,13 +122,13 @@ public enum MoneyStatus implements LowerCaseEnum {
         if (view.hasUnreversedOutflow(OutflowKind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
-        // Our balance at the provider is too low, so it has refused or queued the refund. Either way it is unpaid.
+        // Our balance at the provider is too low, so it has rejected or queued the refund. Either way it is unpaid.
         if (view.waitsForTopUp()) {
             return unlessMaybePaidOtherwise(view, AWAITING_FUNDS);
         }
-        // Example: Adyen has received 30.00, and then refused them for the dispute. That send has paid nothing.
+        // Example: Adyen has received 30.00, and then rejected them for the dispute. That send has paid nothing.
         if (HoldReason.DISPUTED.word().equals(view.details().hold())
-                && view.refusal() != null
+                && view.rejection() != null
                 && !view.hasUnreversedOutflow(OutflowKind.REFUND)) {
             return DISPUTED;
         }
@@ -138,8 +138,8 @@ public enum MoneyStatus implements LowerCaseEnum {
         if (view.isPending()) {
             return view.bankDetailsWait() == null ? PENDING : AWAITING_BANK_DETAILS;
         }
-        // A provider may have received the refund, and then refused it because the payment is not captured.
-        if (view.mayBePaid() && !view.isRefusedUntilCapture()) {
+        // A provider may have received the refund, and then rejected it because the payment is not captured.
+        if (view.mayBePaid() && !view.isRejectedUntilCapture()) {
             return view.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
         }
         if (view.batchState() == BatchState.CANCELLED) {

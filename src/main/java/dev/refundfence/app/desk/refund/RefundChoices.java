@@ -27,7 +27,7 @@ import java.util.Map;
  *
  * @param offered the decisions that are possible now, with the answers first
  * @param answers the decisions that answer the page's question, even those that are impossible now
- * @param impossible the decisions that would be refused now, grouped by the message that explains why
+ * @param impossible the decisions that would be rejected now, grouped by the message that explains why
  */
 public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<Message, List<Resolution>> impossible) {
 
@@ -39,7 +39,7 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
         Map<Message, List<Resolution>> impossible = new LinkedHashMap<>();
         for (Choice choice : view.standing().choices()) {
             if (choice.obstacle() != null) {
-                Message why = Message.refusal(ReviewService.toProblem(choice.obstacle()), user);
+                Message why = Message.rejection(ReviewService.toProblem(choice.obstacle()), user);
                 impossible.computeIfAbsent(why, any -> new ArrayList<>()).add(choice.resolution());
             }
         }
@@ -59,8 +59,8 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
                     SELLER_BALANCE_LOW,
                     SELLER_DISCONNECTED,
                     FIX_AND_RESEND,
-                    REFUSAL_UNCLEAR -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED);
-            case REVERSAL_REFUSED -> List.of(SEND_WITHOUT_REVERSAL, CONFIRM_NOTHING_MOVED);
+                    DECLINE_UNCLEAR -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED);
+            case REVERSAL_DECLINED -> List.of(SEND_WITHOUT_REVERSAL, CONFIRM_NOTHING_MOVED);
             case EXCEEDS_REFUNDABLE -> List.of(ALREADY_PAID, CONFIRM_NOTHING_MOVED);
             case POSSIBLE_DUPLICATE -> List.of(ALREADY_PAID, BOTH_OWED);
             case DECISION_UNAPPROVED -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY);

@@ -7,7 +7,7 @@ import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +63,11 @@ public class RefundPageController {
     @CallerScoped
     String cancel(
             @RequestParam String caller, @RequestParam String key, CurrentUser user, RedirectAttributes redirect) {
-        CancelAnswer answer = withdrawals.cancelAsOperator(RefundViewModels.parseKey(caller, key), user.name());
-        if (answer instanceof CancelAnswer.Cancelled) {
+        CancellationResult answer = withdrawals.cancelAsOperator(RefundViewModels.parseKey(caller, key), user.name());
+        if (answer instanceof CancellationResult.Cancelled) {
             Notice.flashSuccess(redirect, message("refund.was_cancelled"));
         } else {
-            Notice.flashRefusal(redirect, message("refund.not_cancelled"));
+            Notice.flashRejection(redirect, message("refund.not_cancelled"));
         }
         return "redirect:" + user.refundLink(caller, key);
     }

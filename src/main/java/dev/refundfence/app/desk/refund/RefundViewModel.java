@@ -122,8 +122,8 @@ public record RefundViewModel(
                 && List.of(WorkList.LOW_BALANCE, WorkList.SELLER_BALANCE_LOW).contains(inboxItem.reason());
     }
 
-    /** The provider's newest report of a refusal, failure or error; null if there is none, or if the refund is paid or pending. */
-    public @Nullable Observation refusal() {
+    /** The provider's newest report of a rejection, failure or error; null if there is none, or if the refund is paid or pending. */
+    public @Nullable Observation rejection() {
         return state() == RefundState.SUCCEEDED || (isPending() && !state().isClosed())
                 ? null
                 : details.evidence().reversed().stream()
@@ -153,7 +153,7 @@ public record RefundViewModel(
                         || standing.external().outflows().stream()
                                 .anyMatch(entry -> !entry.outflow().isConfirmed());
         return standing.possibleDuplicate()
-                || isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE, ReviewReason.REFUSAL_UNCLEAR)
+                || isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE, ReviewReason.DECLINE_UNCLEAR)
                 || (isInReviewFor(ReviewReason.EXCEEDS_REFUNDABLE) && hasExternalMoney())
                 || (isUnpaid() && stopsManualPayout);
     }
@@ -172,8 +172,8 @@ public record RefundViewModel(
                         .anyMatch(own -> own.outflow().lowersBalance() && !isTransferAwaitingApproval(own))) {
             return "paid_otherwise.reported";
         }
-        if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
-            return "paid_otherwise.refusal";
+        if (isInReviewFor(ReviewReason.DECLINE_UNCLEAR)) {
+            return "paid_otherwise.rejection";
         }
         return hasExternalMoney() ? "paid_otherwise.possibly" : null;
     }
@@ -297,7 +297,7 @@ public record RefundViewModel(
                 || latestProofIfPending().isPresent();
     }
 
-    /** Null unless the provider's newest reply says that it waits for the customer's bank details. */
+    /** Null unless the provider's newest response says that it waits for the customer's bank details. */
     @Nullable
     BankDetailsWait bankDetailsWait() {
         return latestProofIfPending()
@@ -306,7 +306,8 @@ public record RefundViewModel(
                 .orElse(null);
     }
 
-    // The provider's newest reply, if it says "pending". Unverified webhooks are skipped, because they may arrive late,
+    // The provider's newest response, if it says "pending". Unverified webhooks are skipped, because they may arrive
+    // late,
     // and so are failed calls, which say nothing new.
     private Optional<Observation> latestProofIfPending() {
         return details.evidence().reversed().stream()
@@ -325,11 +326,11 @@ public record RefundViewModel(
                         .anyMatch(seen -> seen.outcome().matches("succeeded|pending|mismatch|ambiguous"));
     }
 
-    /** Whether the provider has refused the refund, which is sent again once its payment is captured. */
-    boolean isRefusedUntilCapture() {
+    /** Whether the provider has rejected the refund, which is sent again once its payment is captured. */
+    boolean isRejectedUntilCapture() {
         return state() == RefundState.READY
                 && StopReason.NOT_CAPTURED.word().equals(details.stopReason())
-                && refusal() != null
+                && rejection() != null
                 && !hasUnreversedOutflow(OutflowKind.REFUND);
     }
 

@@ -70,7 +70,7 @@ public final class RefundViewModels {
     public RefundViewModel read(String caller, String operationKey, CurrentUser user) {
         RefundKey key = parseKey(caller, operationKey);
         // The version is read before the details. If the refund changes in between, a form carries the older version
-        // and is refused, so nobody decides on facts that the page did not show.
+        // and is rejected, so nobody decides on facts that the page did not show.
         ReviewState reviewState = reviewState(key);
         RefundDetails details = refunds.details(key);
         if (details == null) {

@@ -42,7 +42,7 @@ public final class Timeline {
      *
      * @param tone the CSS class of its marker: {@code good}, {@code bad}, {@code warn} or empty
      * @param english the provider's own explanation; empty if there is none
-     * @param payload the provider's code and reply, for engineers; empty if there is none
+     * @param payload the provider's code and response, for engineers; empty if there is none
      */
     public record Event(Instant at, String tone, String title, String detail, String english, String payload) {
 
@@ -137,7 +137,7 @@ public final class Timeline {
             add(
                     claim.endedAt(),
                     "warn",
-                    "not_sent".equals(claim.outcome()) ? message("timeline.not_sent") : message("timeline.no_answer"),
+                    "not_sent".equals(claim.outcome()) ? message("timeline.not_sent") : message("timeline.no_response"),
                     null);
         }
     }
@@ -225,7 +225,7 @@ public final class Timeline {
         switch (change.cause()) {
             case "completed", "confirm_succeeded" -> add(change.at(), "good", message("change.completed"), null);
             case "confirm_nothing_moved" -> add(change.at(), "bad", message("change.failed"), null);
-            case "refused", "failed" ->
+            case "rejected", "failed" ->
                 add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failureReason(reason)));
             case "already_paid", "manual_payout", "dispute_lost" -> add(change.at(), "good", message(title), null);
             case "returned" -> add(change.at(), "bad", message(title), null);

@@ -66,7 +66,7 @@ class ApprovalController {
         HeldRefund waiting =
                 heldRefunds.find(List.of(refund)).stream().findAny().orElse(null);
         if (waiting == null) {
-            Notice.flashRefusal(redirect, message("approvals.not_waiting"));
+            Notice.flashRejection(redirect, message("approvals.not_waiting"));
             return "redirect:" + user.refundLink(caller, key);
         }
         String paymentId = waiting.refund().paymentId();
@@ -103,7 +103,7 @@ class ApprovalController {
                 seen -> reviewService.reject(seen.proposal(), reason.strip(), user.name()));
     }
 
-    /** Approves or rejects the selected refunds. Each is decided by itself, so one refusal does not stop the others. */
+    /** Approves or rejects the selected refunds. Each is decided by itself, so one rejection does not stop the others. */
     private static String decideSelected(
             HttpServletRequest form,
             boolean approves,
@@ -113,11 +113,11 @@ class ApprovalController {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
         if (chosen.length == 0 || chosen.length > PAGE_SIZE) {
-            Notice.flashRefusal(
+            Notice.flashRejection(
                     redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE_SIZE));
             return "redirect:" + LIST_PATH;
         }
-        List<Message> refusals = new ArrayList<>();
+        List<Message> rejections = new ArrayList<>();
         String next = LIST_PATH;
         for (String refund : chosen) {
             ShownProposal seen = ShownProposal.parse(refund);
@@ -125,17 +125,17 @@ class ApprovalController {
 
                 next = form.getParameter("alone") == null ? LIST_PATH : user.refundLink(seen.caller(), seen.key());
                 decision.accept(seen);
-            } catch (ProblemException refused) {
+            } catch (ProblemException rejected) {
                 String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
-                refusals.add(Message.ofUncapitalized(refused).prefixedWith(which));
+                rejections.add(Message.ofUncapitalized(rejected).prefixedWith(which));
             }
         }
-        int count = chosen.length - refusals.size();
-        List<Message> parts = new ArrayList<>(refusals);
+        int count = chosen.length - rejections.size();
+        List<Message> parts = new ArrayList<>(rejections);
         if (count > 0) {
             parts.addFirst(Message.of(message(approves ? "approvals.approved" : "approvals.rejected", count)));
         }
-        redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(refusals.isEmpty(), parts));
+        redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(rejections.isEmpty(), parts));
         return "redirect:" + next;
     }
 }

@@ -235,7 +235,7 @@ public final class BulkForms {
         }
         Map<Subject, ReviewState> reviewStates = service.reviewStates(inboxEntries(cause, batch));
         // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
-        // row carries the older version and the decision is refused, so nobody decides on facts that the page did not
+        // row carries the older version and the decision is rejected, so nobody decides on facts that the page did not
         // show.
         List<OpenReview> items = inboxEntries(cause, batch).stream()
                 .filter(item -> reviewStates.containsKey(item.subject()))
@@ -446,7 +446,7 @@ public final class BulkForms {
         if (payout != null) {
             // If the provider has paid 30.01 for 30.00, the balance has the extra 0.01 as money given back elsewhere.
             long overpaidMinor = Math.max(0, payout.countedMinor() - item.amountMinor());
-            return other.refundsMinor() > 0 || other.outsideMinor() > overpaidMinor;
+            return other.refundsMinor() > 0 || other.externalMinor() > overpaidMinor;
         }
         // The shop's own other refunds are not external money, but they compete for what is left.
         return exceedsRefundable(item) && other.refundsMinor() > 0;

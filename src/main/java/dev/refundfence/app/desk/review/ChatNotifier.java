@@ -145,7 +145,7 @@ class ChatNotifier {
             if (status / 100 == 2) {
                 return true;
             }
-            LOG.warn("The chat has refused a notice with HTTP {}, will retry", status);
+            LOG.warn("The chat has rejected a notice with HTTP {}, will retry", status);
         } catch (IOException failure) {
             LOG.warn(
                     "The chat has not answered ({}), will retry",
@@ -153,7 +153,7 @@ class ChatNotifier {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         } finally {
-            // Drops the reply's body unread, because it could be endless.
+            // Drops the response's body unread, because it could be endless.
             http.shutdownNow();
         }
         return false;

@@ -58,8 +58,8 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * Applies one decision to many inbox entries that wait for the same reason. Each refund is decided in its own transaction, and is refused
- * if it has changed since the form was shown. One refusal does not stop the others.
+ * Applies one decision to many inbox entries that wait for the same reason. Each refund is decided in its own transaction, and is rejected
+ * if it has changed since the form was shown. One rejection does not stop the others.
  */
 @Controller
 class DecideTogetherController {
@@ -96,7 +96,7 @@ class DecideTogetherController {
      * The outcome of the form's decision for one of the selected refunds.
      *
      * @param awaitsApproval whether the decision still needs a second operator's approval
-     * @param explanation the outcome or the refusal in words; empty when the results page is only refreshed
+     * @param explanation the outcome or the rejection in words; empty when the results page is only refreshed
      */
     record Result(String caller, String key, boolean saved, boolean awaitsApproval, Message explanation) {}
 
@@ -128,7 +128,7 @@ class DecideTogetherController {
             return new Form(other, batch, selected, resolution, evidence, reason);
         }
 
-        /** Parses all selected values, so that a malformed one refuses the form before anything is stored. */
+        /** Parses all selected values, so that a malformed one rejects the form before anything is stored. */
         List<MatchResult> parseSelected(Pattern form) {
             if (selected.isEmpty() || selected.size() > BulkForms.MAX_ROWS) {
                 throw DeskProblem.DESK_FORM.exception("many.select_some", BulkForms.MAX_ROWS);
@@ -197,7 +197,9 @@ class DecideTogetherController {
         OutflowEntry payout = state.wrongAmountPayout();
         if (payout == null) {
             throw new ProblemException(
-                    state.version().equals(seenVersion) ? OperatorProblem.NOT_IN_BULK : OperatorProblem.REVIEW_CHANGED,
+                    state.version().equals(seenVersion)
+                            ? OperatorProblem.BULK_NOT_SUPPORTED
+                            : OperatorProblem.REVIEW_CHANGED,
                     "the provider has not confirmed another amount for this refund: decide it by itself");
         }
         Money paid = Objects.requireNonNull(payout.outflow().amount());
@@ -285,8 +287,8 @@ class DecideTogetherController {
             boolean waits = !outcome.status().equals("applied");
             return new Result(
                     caller, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
-        } catch (ProblemException refused) {
-            return new Result(caller, key, false, false, Message.refusal(refused, user));
+        } catch (ProblemException rejected) {
+            return new Result(caller, key, false, false, Message.rejection(rejected, user));
         }
     }
 
@@ -305,12 +307,12 @@ class DecideTogetherController {
     }
 
     private ModelAndView resultsPageWithSummary(List<Result> results) {
-        long refused = results.stream().filter(result -> !result.saved()).count();
+        long rejected = results.stream().filter(result -> !result.saved()).count();
         String text = Messages.joinSentences(
-                message("many.saved", results.size() - refused, results.size()),
+                message("many.saved", results.size() - rejected, results.size()),
                 results.stream().anyMatch(Result::awaitsApproval) ? message("many.ask_colleague") : "",
-                refused == 0 ? "" : message("many.others_first"));
-        return resultsPage(results).addObject(Notice.ATTRIBUTE, new Notice(refused == 0, text));
+                rejected == 0 ? "" : message("many.others_first"));
+        return resultsPage(results).addObject(Notice.ATTRIBUTE, new Notice(rejected == 0, text));
     }
 
     private ModelAndView resultsPage(List<Result> results) {
@@ -334,8 +336,8 @@ class DecideTogetherController {
     private ModelAndView runOrShowFormAgain(Form form, CurrentUser user, Supplier<ModelAndView> action) {
         try {
             return action.get();
-        } catch (ProblemException refused) {
-            return DecisionForm.withRefusal(formPage(form, user).addObject("all", false), refused, user);
+        } catch (ProblemException rejected) {
+            return DecisionForm.withRejection(formPage(form, user).addObject("all", false), rejected, user);
         }
     }
 

@@ -46,7 +46,7 @@ class DecisionController {
     }
 
     /**
-     * {@code seen} is the time of the newest timeline event that the form showed. If the decision is refused, the form comes back with the
+     * {@code seen} is the time of the newest timeline event that the form showed. If the decision is rejected, the form comes back with the
      * events since then, so that the operator sees what has changed.
      */
     @PostMapping("/desk/decide")
@@ -73,16 +73,16 @@ class DecisionController {
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.refundLink(caller, key));
-        } catch (ProblemException refused) {
+        } catch (ProblemException rejected) {
             RefundViewModel now = views.read(caller, key, user);
-            return DecisionForm.withRefusal(
-                    page.of(now, form.withChoiceClearedIfOutdated(now.standing()), seen, user), refused, user);
+            return DecisionForm.withRejection(
+                    page.of(now, form.withChoiceClearedIfOutdated(now.standing()), seen, user), rejected, user);
         }
     }
 
     /**
      * Approves another operator's proposed decision, and returns to the page {@code back}. A refund's page also sends {@code seen}, the
-     * time of its newest timeline event, so that it can mark newer events if the approval is refused.
+     * time of its newest timeline event, so that it can mark newer events if the approval is rejected.
      */
     @PostMapping("/desk/approve")
     @PreAuthorize("hasRole('APPROVER')")

@@ -52,11 +52,11 @@ class HeldRefunds {
 
     /**
      * The proposal to send a refund, as a page has shown it. {@code effect} identifies what an approval would do. The form sends it back,
-     * and the approval is refused if the effect has changed since.
+     * and the approval is rejected if the effect has changed since.
      */
     record ShownProposal(String caller, String key, long proposal, String effect) {
 
-        /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is refused. */
+        /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is rejected. */
         static ShownProposal parse(String value) {
             String[] parts = (value + "///").split("/", -1);
             return new ShownProposal(
@@ -71,7 +71,7 @@ class HeldRefunds {
     /** In the order of the keys. Leaves out the refunds that are not held for an approval. */
     List<HeldRefund> find(List<RefundKey> keys) {
         // Read the proposals before the details that the page shows. If a refund changes in between, the form carries
-        // the outdated effect and the approval is refused, so nobody approves facts that the page did not show.
+        // the outdated effect and the approval is rejected, so nobody approves facts that the page did not show.
         Map<Subject, ReviewState> states = resolutions.reviewStates(
                 keys.stream().map(Subject.OfRefund::new).toList());
         Map<RefundKey, RefundQueries.HeldForApproval> details = refunds.findHeldForApproval(keys);

@@ -3,14 +3,14 @@ package dev.refundfence.app.desk.review;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.Labels;
-import dev.refundfence.app.metrics.StandstillMonitor;
+import dev.refundfence.app.metrics.StallMonitor;
 import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.dispatch.StallCause;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.intake.RejectedRequests;
@@ -46,7 +46,7 @@ class Inbox {
     private final BacklogCounts backlog;
     private final RecoveryMonitor recovery;
     private final OpenDifferences differences;
-    private final StandstillMonitor standstills;
+    private final StallMonitor stalls;
     private final Set<String> providers;
 
     Inbox(
@@ -55,9 +55,9 @@ class Inbox {
             RejectedRequests rejected,
             BacklogCounts backlog,
             RecoveryMonitor recovery,
-            StandstillMonitor standstills,
+            StallMonitor stalls,
             RefundsProperties properties) {
-        this.standstills = standstills;
+        this.stalls = stalls;
         this.providers = properties.enabledProviders().keySet();
         this.workList = workList;
         this.batches = batches;
@@ -122,11 +122,11 @@ class Inbox {
                 tasks.add(paused(provider));
             }
         });
-        // Only a person can end this standstill. Pauses and recovery mode are entries even while no refund is due.
-        if (standstills.byCause().containsKey(StandstillCause.NOT_CONFIGURED)) {
-            tasks.add(standstill(StandstillCause.NOT_CONFIGURED));
+        // Only a person can end this stall. Pauses and recovery mode are entries even while no refund is due.
+        if (stalls.byCause().containsKey(StallCause.NOT_CONFIGURED)) {
+            tasks.add(stall(StallCause.NOT_CONFIGURED));
         }
-        standstills.stuckBatches().forEach(batch -> tasks.add(stuckBatch(batch)));
+        stalls.stuckBatches().forEach(batch -> tasks.add(stuckBatch(batch)));
         newestFilesWithDifferences().forEach(file -> tasks.add(openDifferences(file)));
         if (alerts.orphans() > 0) {
             tasks.add(several(
@@ -246,19 +246,19 @@ class Inbox {
                 1,
                 "decide",
                 message("recovery.on"),
-                message("standstill_step.recovery_mode"),
+                message("stall_step.recovery_mode"),
                 "/desk/recovery",
                 null,
                 since);
     }
 
-    private static Task standstill(StandstillCause cause) {
+    private static Task stall(StallCause cause) {
         return new Task(
-                "standstill " + cause.word(),
+                "stall " + cause.word(),
                 1,
                 "check",
-                message("standstill." + cause.word()),
-                message("inbox.standstill_hint"),
+                message("stall." + cause.word()),
+                message("inbox.stall_hint"),
                 PROVIDERS_PATH,
                 null,
                 null);
@@ -269,8 +269,8 @@ class Inbox {
                 "stuck batch " + id,
                 1,
                 "check",
-                message("standstill.batch_stuck", Long.toString(id)),
-                message("inbox.standstill_hint"),
+                message("stall.batch_stuck", Long.toString(id)),
+                message("inbox.stall_hint"),
                 "/desk/batch?id=" + id,
                 null,
                 null);

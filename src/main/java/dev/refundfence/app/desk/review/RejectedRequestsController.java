@@ -85,7 +85,7 @@ class RejectedRequestsController {
             RedirectAttributes redirect) {
         String why = ResolutionBody.requireText("reason", DeskRequests.typed(reason));
         if (selected == null || selected.isEmpty() || selected.size() > RejectedRequests.PAGE_SIZE) {
-            Notice.flashRefusal(redirect, message("many.select_some", RejectedRequests.PAGE_SIZE));
+            Notice.flashRejection(redirect, message("many.select_some", RejectedRequests.PAGE_SIZE));
             return "redirect:" + link(caller, code);
         }
         List<RefundKey> keys = selected.stream()
@@ -104,7 +104,7 @@ class RejectedRequestsController {
         } else {
             String named = String.join(", ", skipped.subList(0, Math.min(skipped.size(), MAX_KEYS_NAMED)))
                     + (skipped.size() > MAX_KEYS_NAMED ? ", …" : "");
-            Notice.flashRefusal(redirect, Messages.joinSentences(done, message("rejected.skipped", named)));
+            Notice.flashRejection(redirect, Messages.joinSentences(done, message("rejected.skipped", named)));
         }
         return "redirect:" + link(caller, code);
     }

@@ -112,22 +112,22 @@ public class ReconciliationController {
                     + settlements
                             .upload(provider, bytes, new Settlements.UploadOptions(name, force, refunds), user.name())
                             .id();
-        } catch (ProblemException refused) {
-            List<String> lines = refused.detail()
+        } catch (ProblemException rejected) {
+            List<String> lines = rejected.detail()
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
                     .toList();
             Message why = new Message(
-                    Message.translatedSummary(refused.code()),
+                    Message.translatedSummary(rejected.code()),
                     Message.toSentence(lines.getFirst().replaceFirst(":$", "")));
-            model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why))
+            model.addAttribute(Notice.ATTRIBUTE, Notice.rejection(why))
                     .addAttribute(
                             "validationErrors",
                             lines.stream().skip(1).map(Message::toSentence).toList())
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
-                    .addAttribute("doubtful", refused.code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
+                    .addAttribute("doubtful", rejected.code().equals(OperatorProblem.FILE_SUSPICIOUS.word()));
             return listFiles(user, model);
         }
     }
@@ -171,7 +171,7 @@ public class ReconciliationController {
         if (ticked.length == 0) {
             return statement(view)
                     .addObject("reason", reason)
-                    .addObject(Notice.ATTRIBUTE, Notice.refusal(message("statement.tick_first")));
+                    .addObject(Notice.ATTRIBUTE, Notice.rejection(message("statement.tick_first")));
         }
         int changed = 0;
         for (String difference : ticked) {
@@ -179,9 +179,9 @@ public class ReconciliationController {
             try {
                 settlements.recordExplanation(
                         view.id(), difference.substring(digest.length()).strip(), digest, reason, user.name());
-            } catch (ProblemException refused) {
-                if (!refused.code().equals(OperatorProblem.DIFFERENCE_CHANGED.word())) {
-                    throw refused;
+            } catch (ProblemException rejected) {
+                if (!rejected.code().equals(OperatorProblem.DIFFERENCE_CHANGED.word())) {
+                    throw rejected;
                 }
                 changed++;
             }
@@ -189,7 +189,7 @@ public class ReconciliationController {
         if (changed == 0) {
             Notice.flashSuccess(redirect, message("statement.explained", ticked.length));
         } else {
-            Notice.flashRefusal(redirect, message("statement.changed", changed, ticked.length));
+            Notice.flashRejection(redirect, message("statement.changed", changed, ticked.length));
         }
         return new ModelAndView("redirect:" + view.link());
     }

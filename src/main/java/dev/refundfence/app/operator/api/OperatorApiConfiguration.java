@@ -82,18 +82,18 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             HttpSecurity http, RefundsProperties properties, Bulkhead bulkhead, SingleSignOn sso, HandlerRules rules) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
-            http.addFilterBefore(refusingFilter(RequestSecurityChecks::checkTls), LogoutFilter.class);
+            http.addFilterBefore(rejectingFilter(RequestSecurityChecks::checkTls), LogoutFilter.class);
         }
         return http.securityMatcher("/operator/v1/**")
                 // CSRF tokens need a session. The two RequestSecurityChecks filters below protect against CSRF instead.
                 .csrf(CsrfConfigurer::disable)
-                .addFilterBefore(refusingFilter(RequestSecurityChecks::checkSameOrigin), LogoutFilter.class)
+                .addFilterBefore(rejectingFilter(RequestSecurityChecks::checkSameOrigin), LogoutFilter.class)
                 .addFilterAfter(OperatorApiConfiguration::writeProblemResponses, LogoutFilter.class)
-                .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
+                .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::rejectLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
                                 .jwtAuthenticationConverter(token ->
                                         sso.recordClaimsAndGetOperator(token).toAuthentication())))
-                .addFilterAfter(refusingFilter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
+                .addFilterAfter(rejectingFilter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests
@@ -103,9 +103,10 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .anyRequest()
                         .access(rules.forOperators()))
                 .httpBasic(basic -> basic.authenticationDetailsSource(RequestSecurityChecks::remoteIp)
-                        .authenticationEntryPoint(OperatorApiConfiguration::refuseLogin))
-                .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
-                        .accessDeniedHandler((request, response, refused) -> ProblemWriter.write(
+                        .authenticationEntryPoint(OperatorApiConfiguration::rejectLogin))
+                .exceptionHandling(rejections -> rejections
+                        .authenticationEntryPoint(OperatorApiConfiguration::rejectLogin)
+                        .accessDeniedHandler((request, response, rejected) -> ProblemWriter.write(
                                 response,
                                 OperatorProblem.ROLE_MISSING.toProblem(
                                         "your account lacks the role for this; ask an operator who has it"))))
@@ -119,8 +120,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         HttpServletResponse response = (HttpServletResponse) servletResponse;
         try {
             chain.doFilter(request, response);
-        } catch (ProblemException refused) {
-            ProblemWriter.write(response, refused);
+        } catch (ProblemException rejected) {
+            ProblemWriter.write(response, rejected);
         } catch (DatabaseFailedException | CommitUnknownException e) {
             ProblemWriter.write(
                     response,
@@ -129,10 +130,10 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         }
     }
 
-    private static void refuseLogin(
-            HttpServletRequest request, HttpServletResponse response, AuthenticationException refused)
+    private static void rejectLogin(
+            HttpServletRequest request, HttpServletResponse response, AuthenticationException rejected)
             throws IOException {
-        if (refused instanceof PasswordAuthenticator.TooManyLoginsException) {
+        if (rejected instanceof PasswordAuthenticator.TooManyLoginsException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "" + PasswordAuthenticator.RETRY_AFTER.toSeconds());
             ProblemWriter.write(
                     response,
@@ -155,7 +156,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         };
     }
 
-    private static Filter refusingFilter(Function<HttpServletRequest, @Nullable ProblemDetail> rule) {
+    private static Filter rejectingFilter(Function<HttpServletRequest, @Nullable ProblemDetail> rule) {
         return (request, response, chain) -> {
             ProblemDetail problem = rule.apply((HttpServletRequest) request);
             if (problem == null) {

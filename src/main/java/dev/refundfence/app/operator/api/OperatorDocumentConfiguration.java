@@ -29,7 +29,7 @@ class OperatorDocumentConfiguration {
     ApiDocumentCustomizer operatorDocument(@Value("${server.servlet.context-path:}") String contextPath) {
         return new ApiDocumentCustomizer(
                 "Refunds: the operator API",
-                Stream.<ProblemCode[]>of(OperatorProblem.values(), Bulkhead.Refusal.values())
+                Stream.<ProblemCode[]>of(OperatorProblem.values(), Bulkhead.Rejection.values())
                         .flatMap(Stream::of)
                         .toList(),
                 document -> addServerAndSecurity(document, contextPath));

@@ -80,7 +80,7 @@ class PaymentReviewController {
             long capturedMinor,
             long reservedMinor,
             long refundedMinor,
-            long outsideMinor,
+            long externalMinor,
             long excessMinor,
             @Nullable Long providerLimitMinor,
             long refundableMinor) {
@@ -99,7 +99,7 @@ class PaymentReviewController {
                     payment.captured().minor(),
                     stored.reservedMinor(),
                     stored.refundedMinor(),
-                    stored.outsideMinor(),
+                    stored.externalMinor(),
                     stored.excessMinor(),
                     stored.providerLimitMinor(),
                     stored.refundableMinor());
@@ -112,7 +112,8 @@ class PaymentReviewController {
     @CallerScoped
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
         Subject.OfPayment payment = parsePaymentKey(caller, paymentId);
-        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
+        // A decision is rejected unless it quotes the current version. So read the version first: one that is newer
+        // than
         // the details would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(payment));
         PaymentQueries.Details details =
@@ -147,7 +148,7 @@ class PaymentReviewController {
     record Erasure(int erasedRows) {}
 
     /**
-     * Erases the reasons, metadata, provider fields, providers' replies, operators' notes and uploaded lines of a payment. Amounts, ids and keys stay. It
+     * Erases the reasons, metadata, provider fields, providers' responses, operators' notes and uploaded lines of a payment. Amounts, ids and keys stay. It
      * cannot be undone, and is safe to repeat.
      */
     @PostMapping("/erase")

@@ -29,14 +29,14 @@ class RefundRequestsController {
     /**
      * The refund that an operator asks for.
      *
-     * @param dryRun If true, nothing is stored and the reply is a preview. It is required, so that a forgotten field
+     * @param dryRun If true, nothing is stored and the response is a preview. It is required, so that a forgotten field
      *     never turns a preview into a request.
      * @param caller The caller that owns the payment.
      * @param operationKey The refund's idempotency key. It is in the same namespace as the keys that the caller itself uses.
      * @param paymentId The caller's id of the payment.
      * @param amountMinor The amount to refund. It is required, unless {@code all} is true.
      * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. A dry run does not ask the provider.
-     * @param seenRefundableMinor Optional. The refundable balance that you have seen. If it is another, the request is refused.
+     * @param seenRefundableMinor Optional. The refundable balance that you have seen. If it is another, the request is rejected.
      *     Without it, a refund always waits for an approval if money has left its payment or is reserved.
      * @param currency The payment's currency.
      * @param reason Optional. A text for the approver.

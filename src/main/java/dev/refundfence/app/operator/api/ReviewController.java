@@ -23,7 +23,7 @@ import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.RefundState;
 import jakarta.validation.Valid;
 import java.security.Principal;
@@ -110,7 +110,7 @@ class ReviewController {
             @Valid @ParameterObject PageQuery query) {
         int pageSize = query.size();
         PageCursor after = query.after(PageCursor::parse);
-        // A decision is refused unless it quotes the item's current version. So read the versions first and the list
+        // A decision is rejected unless it quotes the item's current version. So read the versions first and the list
         // again afterwards: a version newer than the listed facts would let an operator decide on a change that they
         // have not seen.
         Map<Subject, ReviewState> states =
@@ -135,7 +135,8 @@ class ReviewController {
     @CallerScoped
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
-        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
+        // A decision is rejected unless it quotes the current version. So read the version first: one that is newer
+        // than
         // the details would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
@@ -153,20 +154,20 @@ class ReviewController {
     CancelResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
         RefundKey key = parseRefundKey(caller, operationKey);
         return switch (withdrawals.cancelAsOperator(key, operator.getName())) {
-            case CancelAnswer.Cancelled cancelled -> toCancelResponse(key);
-            case CancelAnswer.CancelledBeforeRequest withdrawnLine -> toCancelResponse(key);
-            case CancelAnswer.AlreadyBegun begun ->
-                throw new ProblemException(OperatorProblem.ALREADY_BEGUN, "the provider may have paid this refund");
-            case CancelAnswer.Closed closed ->
+            case CancellationResult.Cancelled cancelled -> toCancelResponse(key);
+            case CancellationResult.CancelledBeforeRequest withdrawnLine -> toCancelResponse(key);
+            case CancellationResult.AlreadySent begun ->
+                throw new ProblemException(OperatorProblem.ALREADY_SENT, "the provider may have paid this refund");
+            case CancellationResult.Closed closed ->
                 throw new ProblemException(
                         OperatorProblem.ALREADY_CLOSED,
                         "the refund has ended as " + closed.status().state().word());
-            case CancelAnswer.InProgress busy ->
+            case CancellationResult.InProgress busy ->
                 throw new ProblemException(
                         OperatorProblem.IN_PROGRESS,
                         "a worker is processing the refund, or a report says that it was paid",
                         busy.retryAfter());
-            case CancelAnswer.NotFound unknown ->
+            case CancellationResult.NotFound unknown ->
                 throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         };
     }

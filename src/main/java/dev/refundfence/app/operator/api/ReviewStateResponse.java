@@ -4,7 +4,7 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.http.ProblemException;
 import java.time.Instant;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts about a refund or payment that an operator decides on. Amounts are in minor units.
  *
- * @param version A digest of these facts, and of the refund's state, attempt and evidence. A decision must quote it, and is refused if it
+ * @param version A digest of these facts, and of the refund's state, attempt and evidence. A decision must quote it, and is rejected if it
  *     has changed.
- * @param choices The decisions that apply, the safest first. Those that would be refused now have a code and a detail.
+ * @param choices The decisions that apply, the safest first. Those that would be rejected now have a code and a detail.
  * @param outflows The money paid back to the customer (refunds, chargebacks, transfers) for this refund, or all of a payment's (see
  *     docs/explanation/outflows.md).
  * @param externalMoney The money that may already have paid the customer for this refund. It is empty for a payment.
@@ -69,7 +69,7 @@ record ReviewStateResponse(
         }
     }
 
-    /** A decision that an operator can choose. {@code code} and {@code detail} say why it would be refused now; null if it is allowed. */
+    /** A decision that an operator can choose. {@code code} and {@code detail} say why it would be rejected now; null if it is allowed. */
     record Choice(
             String resolution,
             boolean needsApproval,
@@ -77,7 +77,7 @@ record ReviewStateResponse(
             @Nullable String detail) {
 
         static Choice of(ReviewState.Choice choice) {
-            ResolutionAnswer.Refused obstacle = choice.obstacle();
+            ResolutionResult.Rejected obstacle = choice.obstacle();
             ProblemException problem = obstacle == null ? null : ReviewService.toProblem(obstacle);
             return new Choice(
                     choice.resolution().word(),

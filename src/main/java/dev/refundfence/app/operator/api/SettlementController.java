@@ -51,7 +51,7 @@ class SettlementController {
      *
      * @param name The file's name, for display.
      * @param force Whether to accept a file that seems to be cut off or to belong to another account. Its statement records that.
-     * @param refunds The number of refunds that the provider's own summary of the period shows. A file with another number is refused.
+     * @param refunds The number of refunds that the provider's own summary of the period shows. A file with another number is rejected.
      */
     @PostMapping("/{provider}")
     @PreAuthorize("hasRole('REVIEWER')")

@@ -8,7 +8,7 @@ import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Messages;
-import dev.refundfence.app.metrics.StandstillMonitor;
+import dev.refundfence.app.metrics.StallMonitor;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.StoreFixture;
@@ -65,7 +65,7 @@ class BatchPagesTest {
         assertThat(ann.open(page).text())
                 .contains("1 refund for €15.00", "Check again", "look in the provider’s dashboard");
         assertThat(ann.open("/desk/batch/lines?id=" + id).text())
-                .contains("€15.00 Will be paid", "3 pay-typo Refused operation_key is missing");
+                .contains("€15.00 Will be paid", "3 pay-typo Rejected operation_key is missing");
 
         set("totals = JSON_SET(totals, '$[0].balanceMinor', 1000)");
         assertThat(ann.open(page).text()).contains("€10.00 €5.00 short", "does not cover this batch");
@@ -74,7 +74,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void the_preview_shows_each_lines_provider_fields_and_refuses_those_that_the_provider_lacks() {
+    void the_preview_shows_each_lines_provider_fields_and_rejects_those_that_the_provider_lacks() {
         var request = new BatchLine.Request(
                 new OperationKey("f-" + payment),
                 payment,
@@ -131,7 +131,7 @@ class BatchPagesTest {
 
     @Test
     void a_stuck_batch_is_named_on_every_page_until_it_moves() {
-        var monitor = desk.context.getBean(StandstillMonitor.class);
+        var monitor = desk.context.getBean(StallMonitor.class);
         set("changed_at = changed_at - INTERVAL 3 MINUTE");
         try {
             monitor.check();
@@ -204,7 +204,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void lines_that_are_refused_before_or_after_the_approval_stay_in_the_inbox_until_they_are_handled() {
+    void lines_that_are_rejected_before_or_after_the_approval_stay_in_the_inbox_until_they_are_handled() {
         String alert = payment + ".csv has left lines unpaid";
         check();
         bob.open(page).send("/desk/batch/approve");
@@ -287,7 +287,7 @@ class BatchPagesTest {
         bob.open("/desk/batch/approve?id=" + tickets + "&confirm=REPEATS_LINE").send("/desk/batch/approve");
         submitLines();
         assertThat(ann.open("/desk").text()).contains(payment + ".csv has left lines unpaid Lines not paid: 2");
-        assertThat(ann.open("/desk/batch/lines?verdict=REFUSED&id=" + tickets).text())
+        assertThat(ann.open("/desk/batch/lines?verdict=REJECTED&id=" + tickets).text())
                 .contains("without confirming this line’s warnings", "The file shows a refund or chargeback");
 
         DeskClient.Page filling = ann.open("/desk/batch?id=" + tickets).send("/desk/batch/check-again");

@@ -54,7 +54,7 @@ class DeskBatchIT {
         tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 8_950, "eur"));
         scene.refunded("festival-early", new Money(4_000, "EUR"), "asked by phone");
         String declined = tickets.get(20);
-        scene.stripe.refuseNext(DeskScene.atStripe(declined), "\"code\":\"account_invalid\"");
+        scene.stripe.rejectNext(DeskScene.atStripe(declined), "\"code\":\"account_invalid\"");
         List<String> unfunded = tickets.subList(50, 80);
         unfunded.forEach(key -> scene.stripe.simulateLowBalance(DeskScene.atStripe(key)));
         String file = HEADER
@@ -77,15 +77,15 @@ class DeskBatchIT {
             assertThat(ann.assertAccessible().text())
                     .contains(
                             "1 line for €40.00 may not be owed",
-                            "3 lines are refused",
+                            "3 lines are rejected",
                             "counting the lines above",
-                            "festival-typo fair-77 12,50 Refused No such payment is known",
+                            "festival-typo fair-77 12,50 Rejected No such payment is known",
                             "<img src=x>",
                             "another person must approve it")
                     .doesNotContain("Approve and send");
             String page = ann.page.url().substring(scene.stack.applicationUrl().length());
             assertThat(scene.shop.storedRefunds("festival-")).isOne();
-            // Too late: the approver is shown this line as refused.
+            // Too late: the approver is shown this line as rejected.
             scene.shop.capture("fair-77", 5_000, "EUR");
 
             bob.open("/desk")
@@ -116,7 +116,7 @@ class DeskBatchIT {
 
             assertThat(result).hasSize(85).noneMatch(line -> line.contains(";=1+1"));
             assertThat(result).filteredOn(line -> line.contains(";paid;")).hasSize(81);
-            assertThat(result).filteredOn(line -> line.contains(";refused;")).hasSize(3);
+            assertThat(result).filteredOn(line -> line.contains(";rejected;")).hasSize(3);
             assertThat(ann.follow("Find its refunds").text()).contains("€7,200.00", "81 refunds");
             assertThat(bob.open("/desk/audit?action=export").text()).contains("batch-" + page.replaceAll("\\D", ""));
 
@@ -159,7 +159,7 @@ class DeskBatchIT {
 
             String page = pathOf(bob);
             awaitText(ann.open(page), "12 refunds for €540.00");
-            assertThat(ann.assertAccessible().text()).contains("Left out 1").doesNotContain("is refused");
+            assertThat(ann.assertAccessible().text()).contains("Left out 1").doesNotContain("is rejected");
             awaitText(ann.press("Approve and send €540.00"), "Finished");
             List<String> result = bob.open(page).download("Download the result");
             assertThat(result)

@@ -8,7 +8,7 @@ import ch.qos.logback.core.AppenderBase;
 import com.nimbusds.jose.JOSEException;
 import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.app.desk.Visitor;
-import dev.refundfence.app.desk.Visitor.Reply;
+import dev.refundfence.app.desk.Visitor.Response;
 import dev.refundfence.app.desk.login.FakeIssuer.Answer;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.SingleSignOn;
@@ -172,7 +172,7 @@ class SignOnAtTheDeskTest {
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":7}",
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":\"garbage\"}"
             })
-    void a_malformed_answer_refuses_the_login(String tokens) {
+    void a_malformed_answer_rejects_the_login(String tokens) {
         issuer.answers.put("/token", new Answer(200, tokens));
 
         assertThat(logIn().status()).isEqualTo(401);
@@ -181,7 +181,7 @@ class SignOnAtTheDeskTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"iss", "aud"})
-    void an_id_token_of_or_for_somebody_else_refuses_the_login(String claim) {
+    void an_id_token_of_or_for_somebody_else_rejects_the_login(String claim) {
         issuer.idToken.put(claim, "somebody else");
 
         assertThat(logIn().status()).isEqualTo(401);
@@ -220,7 +220,7 @@ class SignOnAtTheDeskTest {
         issuer.idToken.put("groups", List.of("finance"));
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<CompletableFuture<Reply>> tabs = Stream.generate(() -> CompletableFuture.supplyAsync(
+            List<CompletableFuture<Response>> tabs = Stream.generate(() -> CompletableFuture.supplyAsync(
                             () -> await(page -> !page.body().contains("reviewer")), threads))
                     .limit(4)
                     .toList();
@@ -281,7 +281,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void an_access_token_without_iat_is_refused_even_just_before_it_expires() {
+    void an_access_token_without_iat_is_rejected_even_just_before_it_expires() {
         long soon = Instant.now().getEpochSecond() + 55;
         Map<String, Object> claims = new HashMap<>(issuer.idToken);
         claims.putAll(Map.of("aud", "api", "exp", soon));
@@ -295,12 +295,12 @@ class SignOnAtTheDeskTest {
         assertThat(callApi(claims).status()).isEqualTo(401);
     }
 
-    private Reply callApi(Map<String, Object> claims) {
+    private Response callApi(Map<String, Object> claims) {
         ann.headers.put("Authorization", "Bearer " + issuer.sign(claims));
         return ann.get("/operator/v1/reviews");
     }
 
-    private Reply logIn() {
+    private Response logIn() {
         return finish(begin());
     }
 
@@ -312,12 +312,12 @@ class SignOnAtTheDeskTest {
                 .toSingleValueMap();
     }
 
-    private Reply finish(Map<String, String> asked) {
+    private Response finish(Map<String, String> asked) {
         return ann.get("/desk/login/back?code=" + asked.get("nonce") + "&state=" + asked.get("state"));
     }
 
     /** Reads the page until it is as wanted, which takes a refresh. */
-    private Reply await(Predicate<Reply> wanted) {
+    private Response await(Predicate<Response> wanted) {
         return Waits.await().pollDelay(Duration.ofMillis(20)).until(() -> ann.get(PAGE), wanted);
     }
 }

@@ -40,10 +40,10 @@ class DayRangeTest {
         "zone, Mars, zone must be",
         "form, 2026-01-01, does not know"
     })
-    void filter_that_cannot_be_read_is_refused_by_name(String name, String value, String refusal) {
+    void filter_that_cannot_be_read_is_rejected_by_name(String name, String value, String rejection) {
         assertThatThrownBy(() -> days(Map.of(name, value)))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
-                        refused -> assertThat(refused.detail()).contains(refusal));
+                        rejected -> assertThat(rejected.detail()).contains(rejection));
     }
 }

@@ -119,7 +119,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void a_stale_tab_is_refused_although_the_balance_has_returned_to_what_it_showed() {
+    void a_stale_tab_is_rejected_although_the_balance_has_returned_to_what_it_showed() {
         Page first = dialog(payment, "0.20").send(PATH, "reason", "ticket 7");
         Page stale = dialog(payment, "0.20");
         first.send(CANCEL);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class MoneyStatusTest {
 
     @Test
-    void after_a_lost_reply_no_reason_makes_the_refund_unpaid() {
+    void after_a_lost_response_no_reason_makes_the_refund_unpaid() {
         for (HoldReason hold : HoldReason.values()) {
             assertThat(held(hold).sent("unknown").status()).isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
         }
@@ -39,7 +39,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void after_a_lost_reply_every_review_warns_against_ending_the_refund() {
+    void after_a_lost_response_every_review_warns_against_ending_the_refund() {
         String warning = "Do not end it as failed";
 
         assertThat(inReview(ReviewReason.CHECK_PAYMENT).summary().nextStep()).doesNotContain(warning);
@@ -177,8 +177,8 @@ class MoneyStatusTest {
 
     @Test
     void a_closed_refund_of_a_disputed_payment_is_not_promised_to_go_on() {
-        SampleRefund refused = failed("exceeds_refundable").with(it -> it.isDisputed = true);
+        SampleRefund rejected = failed("exceeds_refundable").with(it -> it.isDisputed = true);
 
-        assertThat(refused.summary().when()).contains("will not be sent").doesNotContain("take up");
+        assertThat(rejected.summary().when()).contains("will not be sent").doesNotContain("take up");
     }
 }

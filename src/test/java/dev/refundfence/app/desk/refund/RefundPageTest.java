@@ -88,7 +88,7 @@ class RefundPageTest {
         }
     }
 
-    /** A reason that says so would contradict the status whenever an earlier send has got no reply. */
+    /** A reason that says so would contradict the status whenever an earlier send has got no response. */
     @Test
     void only_the_status_says_whether_the_refund_was_sent_or_paid() {
         REFUNDS.values().stream()
@@ -142,10 +142,10 @@ class RefundPageTest {
         }
         all.put("paid", paid());
         all.put("pending", ready().answered("pending", 1500));
-        all.put("lost reply", ready().sent("unknown"));
-        all.put("lost reply, then disputed", held(HoldReason.DISPUTED).sent("unknown"));
+        all.put("lost response", ready().sent("unknown"));
+        all.put("lost response, then disputed", held(HoldReason.DISPUTED).sent("unknown"));
         all.put(
-                "lost reply, then stopped for a review",
+                "lost response, then stopped for a review",
                 inReview(ReviewReason.CHECK_PAYMENT).sent("unknown"));
         all.put("bank details", ready().observed("send", "pending", new BankDetailsWait(null).reason(), 1500));
         all.put(
@@ -169,7 +169,7 @@ class RefundPageTest {
             case PENDING_TOO_LONG -> refund.answered("pending", 1500);
             case AMOUNT_MISMATCH -> refund.answered("mismatch", 1501);
             case OUTCOME_UNKNOWN -> refund.sent("unknown");
-            case INSUFFICIENT_BALANCE, FIX_AND_RESEND, REVERSAL_REFUSED, REFUSAL_UNCLEAR ->
+            case INSUFFICIENT_BALANCE, FIX_AND_RESEND, REVERSAL_DECLINED, DECLINE_UNCLEAR ->
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
             case POSSIBLE_DUPLICATE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
             case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
@@ -182,9 +182,9 @@ class RefundPageTest {
         return switch (reason) {
             case SUCCEEDED_AFTER_FAILED -> failed("a_raw_code").answered("succeeded", 1500);
             case TRANSFER_UNAPPROVED -> failed("a_raw_code").withUnconfirmed(OutflowKind.TRANSFER);
-            case HINT_UNPROVEN -> failed("a_raw_code").withUnconfirmed(OutflowKind.REFUND);
+            case REPORT_UNCONFIRMED -> failed("a_raw_code").withUnconfirmed(OutflowKind.REFUND);
             case NOT_PAID_AFTER_ALL -> new SampleRefund(RefundState.SUCCEEDED);
-            case PAID_TWICE, BOOKING_DIFFERS, EXCEEDS_CAPTURED, PAYMENT_UNREAD -> paid();
+            case PAID_TWICE, RECORDED_REFUND_MISMATCH, EXCEEDS_CAPTURED, PAYMENT_UNREAD -> paid();
         };
     }
 

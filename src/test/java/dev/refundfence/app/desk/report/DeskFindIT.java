@@ -18,8 +18,8 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
@@ -227,7 +227,7 @@ class DeskFindIT {
                                 "evt-7735",
                                 new ProviderEvent.RefundRef(null, SCRIPT),
                                 send -> elsewhere.outcome(),
-                                new Reply("succeeded", elsewhere.amount(), "{}"),
+                                new Response("succeeded", elsewhere.amount(), "{}"),
                                 elsewhere));
         dispute("dp_1", Dispute.Status.LOST, 300);
         dispute(SCRIPT, Dispute.Status.OPEN, 1_000);

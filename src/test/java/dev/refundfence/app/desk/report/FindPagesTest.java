@@ -41,7 +41,7 @@ class FindPagesTest {
     }
 
     @Test
-    void only_match_opens_at_once_and_an_unknown_id_offers_the_look_up() {
+    void only_match_opens_at_once_and_an_unknown_id_offers_the_lookup() {
         assertThat(search(" " + payment + "\u00a0").select("h1").text()).isEqualTo("Payment " + payment);
 
         var review = new ReviewFixture(store);

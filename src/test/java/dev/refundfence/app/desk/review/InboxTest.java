@@ -18,7 +18,7 @@ import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.settlement.OpenDifferences;
 import dev.refundfence.engine.settlement.Statement;
@@ -246,10 +246,10 @@ class InboxTest {
     private static Cost cost(Visitor visitor, String list) {
         // Otherwise it would depend on the time whether the page counts the inbox.
         desk.context.getBean(MenuCount.class).forget();
-        var reply = new AtomicReference<Visitor.Reply>();
-        int statements = StatementCounter.queriesDuring(() -> reply.set(visitor.get(list)));
-        assertThat(reply.get().status()).as(list).isEqualTo(200);
-        return new Cost(list, statements, reply.get().body().length());
+        var response = new AtomicReference<Visitor.Response>();
+        int statements = StatementCounter.queriesDuring(() -> response.set(visitor.get(list)));
+        assertThat(response.get().status()).as(list).isEqualTo(200);
+        return new Cost(list, statements, response.get().body().length());
     }
 
     private static void addOneOfEach(String payment, long batch) throws IOException {
@@ -289,7 +289,7 @@ class InboxTest {
     private static void propose(long refund) {
         Proposal proposal = store.proposal(refund, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
         assertThat(store.resolutions.propose(proposal, Resolutions.DecisionMode.BULK))
-                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+                .isInstanceOf(ResolutionResult.AwaitingApproval.class);
     }
 
     private static long batch(String columns) {

@@ -60,8 +60,8 @@ class RejectedRequestsIT {
         assertThat(ann.open("/desk/audit?action=dismiss_request").text()).contains("rma-8841", "took a voucher");
         assertThat(scene.shop.refunds().request(request))
                 .isInstanceOfSatisfying(
-                        Acceptance.Refused.class,
-                        refused -> assertThat(refused.code()).isEqualTo("operation_key_cancelled"));
+                        Acceptance.Rejected.class,
+                        rejected -> assertThat(rejected.code()).isEqualTo("operation_key_cancelled"));
         scene.capture("rma-8841", CAPTURED);
         scene.shop.refunds().request(request);
         assertThat(scene.shop.state("rma-8841")).isEqualTo("cancelled");

@@ -85,7 +85,8 @@ class DeskReconciliationIT {
     }
 
     @Test
-    void without_javascript_a_wrong_file_is_refused_by_line_and_a_doubted_one_is_taken_on_request() throws IOException {
+    void without_javascript_a_wrong_file_is_rejected_by_line_and_a_doubted_one_is_taken_on_request()
+            throws IOException {
         String strangers = HEADER
                 + IntStream.range(0, 20)
                         .mapToObj(i -> line("re_<img/src=x>" + i, "-1.00"))

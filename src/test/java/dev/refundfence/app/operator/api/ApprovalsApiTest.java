@@ -10,7 +10,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.provider.PaymentRead;
 import java.util.Map;
@@ -57,7 +57,7 @@ class ApprovalsApiTest {
         assertThat(fixture.as("rita").post(proposal() + "/approve", EFFECT).brief())
                 .isEqualTo("403 role_missing");
         assertThat(fixture.as("ANN").post(proposal() + "/approve", EFFECT).brief())
-                .isEqualTo("403 own_resolution");
+                .isEqualTo("403 self_approval");
         assertThat(fixture.as("bob")
                         .post(proposal() + "/approve", "{\"effect\":\"x\"}")
                         .brief())
@@ -93,7 +93,7 @@ class ApprovalsApiTest {
                 null,
                 null);
         var stuck = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
-        long proposal = ((ResolutionAnswer.AwaitingApproval)
+        long proposal = ((ResolutionResult.AwaitingApproval)
                         before.propose(body.toProposal(stuck, author), Resolutions.DecisionMode.SINGLE))
                 .id();
 

@@ -26,7 +26,7 @@ class BulkTest {
         long proposal = propose(key, "send_again").id();
         propose(later, "send_again");
 
-        assertThat(approve("ann", proposal, "send 2.50 EUR")).isEqualTo("own_resolution");
+        assertThat(approve("ann", proposal, "send 2.50 EUR")).isEqualTo("self_approval");
         assertThat(approve("Bob", proposal, "send 9.00 EUR")).isEqualTo("review_changed");
         assertThat(fixture.state(key)).isEqualTo("manual_review");
 
@@ -70,9 +70,9 @@ class BulkTest {
     void resolution_that_rests_on_facts_of_its_own_is_neither_proposed_nor_approved_with_others() {
         String key = fixture.lookedUp(100, "EUR");
 
-        assertThat(result(() -> propose(key, "paid_another_way"))).isEqualTo("not_in_bulk");
+        assertThat(result(() -> propose(key, "paid_another_way"))).isEqualTo("bulk_not_supported");
         long transfer = fixture.as("ann").resolve(key, "paid_another_way").id();
-        assertThat(approve("Bob", transfer, "close 1.00 EUR")).isEqualTo("not_in_bulk");
+        assertThat(approve("Bob", transfer, "close 1.00 EUR")).isEqualTo("bulk_not_supported");
     }
 
     private ReviewService.Outcome propose(String key, String resolution) {
@@ -89,12 +89,12 @@ class BulkTest {
         return result(() -> bulk.approve(proposal, effect, operator));
     }
 
-    /** The status, or the code of the refusal. */
+    /** The status, or the code of the rejection. */
     private static String result(Supplier<ReviewService.Outcome> decision) {
         try {
             return decision.get().status();
-        } catch (ProblemException refused) {
-            return refused.code();
+        } catch (ProblemException rejected) {
+            return rejected.code();
         }
     }
 }

@@ -311,7 +311,7 @@ class ChargebackStatementTest {
     private void dismiss() {
         fixture.sql
                 .sql("UPDATE outflows SET state = 'reversed', overruled = TRUE, hint = NULL, hinted_at = NULL,"
-                        + " next_look_up_at = NULL, reversed_at = UTC_TIMESTAMP(6) WHERE reference = ?")
+                        + " next_lookup_at = NULL, reversed_at = UTC_TIMESTAMP(6) WHERE reference = ?")
                 .param("du_" + name)
                 .update();
     }
@@ -353,7 +353,7 @@ class ChargebackStatementTest {
 
     private String outflow() {
         return fixture.sql
-                .sql("SELECT CONCAT_WS(' ', state, amount_minor, IF(next_look_up_at IS NULL, NULL, 'due'))"
+                .sql("SELECT CONCAT_WS(' ', state, amount_minor, IF(next_lookup_at IS NULL, NULL, 'due'))"
                         + " FROM outflows WHERE kind = 'dispute' AND payment_id = ?")
                 .param(name)
                 .query(String.class)

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** Requests that every operator route refuses, over real HTTP. */
+/** Requests that every operator route rejects, over real HTTP. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -61,10 +61,10 @@ class OperatorAccessTest {
     void no_route_obeys_another_site_or_takes_a_password_over_plain_http(String method, String path) {
         String own = "http://127.0.0.1:" + fixture.port();
         for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1", own + ".evil.example")) {
-            assertThat(send(method, path, "Origin", origin)).isEqualTo("403 origin_foreign");
+            assertThat(send(method, path, "Origin", origin)).isEqualTo("403 cross_origin_request");
         }
         for (String site : List.of("cross-site", "same-site")) {
-            assertThat(send(method, path, "Sec-Fetch-Site", site)).isEqualTo("403 origin_foreign");
+            assertThat(send(method, path, "Sec-Fetch-Site", site)).isEqualTo("403 cross_origin_request");
         }
         for (String address : List.of("203.0.113.7", "localhost")) {
             assertThat(send(method, path, "X-Forwarded-For", address)).isEqualTo("403 https_required");
@@ -124,7 +124,7 @@ class OperatorAccessTest {
     }
 
     @Test
-    void change_without_json_is_refused_before_it_reaches_a_controller() {
+    void change_without_json_is_rejected_before_it_reaches_a_controller() {
         OperatorHttpClient bob = fixture.as("bob");
 
         Response response = bob.call(bob.request("/operator/v1/events/redrive")

@@ -66,7 +66,7 @@ class OperatorDocumentTest {
     }
 
     @Test
-    void replies_have_only_documented_fields_and_all_that_are_required() {
+    void responses_have_only_documented_fields_and_all_that_are_required() {
         String key = fixture.lookedUp(900, "TWD");
         OperatorHttpClient vera = fixture.as("vera");
 
@@ -78,13 +78,13 @@ class OperatorDocumentTest {
         assertMatches("ListedReview", vera.get("/operator/v1/reviews").body().requiredAt("/items/0"));
     }
 
-    private void assertMatches(String name, JsonNode reply) {
+    private void assertMatches(String name, JsonNode response) {
         JsonNode schema = served.body().requiredAt("/components/schemas/" + name);
         List<String> required = schema.required("required")
                 .valueStream()
                 .map(JsonNode::asString)
                 .toList();
-        assertThat(reply.propertyNames())
+        assertThat(response.propertyNames())
                 .isSubsetOf(schema.path("properties").propertyNames())
                 .containsAll(required);
     }

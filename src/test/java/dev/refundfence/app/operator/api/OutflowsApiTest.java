@@ -67,7 +67,7 @@ class OutflowsApiTest {
                         .brief())
                 .isEqualTo("200 rejected");
         JsonNode shown = fixture.as("vera").get(payment).body();
-        assertThat(shown.at("/payment/outside_minor").asLong()).isEqualTo(300);
+        assertThat(shown.at("/payment/external_minor").asLong()).isEqualTo(300);
         assertThat(shown.at("/resolutions/0/status").asString()).isEqualTo("rejected");
         assertThat(shown.has("proposal")).isFalse();
         assertThat(shown.required("cases").findValuesAsString("reason")).contains("transfer_unapproved");
@@ -80,7 +80,7 @@ class OutflowsApiTest {
         resolvePayment("dismiss_outflow", "\"outflow\":" + shown.at("/outflows/0/id"));
         assertThat(fixture.as("bob").approveAsShown(payment).brief()).isEqualTo("200 applied");
         JsonNode after = fixture.as("vera").get(payment).body();
-        assertThat(after.at("/payment/outside_minor").asLong()).isZero();
+        assertThat(after.at("/payment/external_minor").asLong()).isZero();
         assertThat(after.required("cases")).isEmpty();
     }
 
@@ -128,7 +128,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void unknown_payment_and_resolution_of_the_other_kind_are_refused() {
+    void unknown_payment_and_resolution_of_the_other_kind_are_rejected() {
         OperatorHttpClient ann = fixture.as("ann");
 
         assertThat(ann.get(payment + "x").brief()).isEqualTo("404 not_found");

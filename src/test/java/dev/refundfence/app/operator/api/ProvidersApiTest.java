@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Changing provider controls: roles, effects and refusals. */
+/** Changing provider controls: roles, effects and rejections. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -47,7 +47,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void resume_of_an_earlier_pause_is_refused() {
+    void resume_of_an_earlier_pause_is_rejected() {
         put("rita", "{\"sends_paused\":true,\"reason\":\"maintenance\"}");
         String stale = resume(LEDGER);
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"it pays twice\"}");
@@ -123,7 +123,7 @@ class ProvidersApiTest {
                 "ann | {\"requests_per_second\":-1,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"requests_per_second\":1e9,\"reason\":\"r\"} | 400 body_invalid",
             })
-    void invalid_change_is_refused(String operator, String body, String answer) {
+    void invalid_change_is_rejected(String operator, String body, String answer) {
         assertThat(put(operator, body).brief()).isEqualTo(answer);
     }
 

@@ -53,8 +53,8 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.ledger.LedgerProvider;
@@ -292,7 +292,7 @@ final class ReviewApiFixture implements AutoCloseable {
         return key;
     }
 
-    /** As {@link #inReview}, and a later look-up found nothing, so that operators may close the refund. */
+    /** As {@link #inReview}, and a later lookup found nothing, so that operators may close the refund. */
     String lookedUp(long minor, String currency) {
         String key = inReview(minor, currency);
         sql.sql(
@@ -317,7 +317,7 @@ final class ReviewApiFixture implements AutoCloseable {
                                 providerRefundId,
                                 new ProviderEvent.RefundRef(withOurKey ? providerKey(key) : null, providerRefundId),
                                 send -> new ProviderOutcome.Succeeded(providerRefundId),
-                                new Reply("ok", amount, "{}"),
+                                new Response("ok", amount, "{}"),
                                 new ReportedRefund(
                                         providerRefundId,
                                         List.of("w/" + key),
@@ -331,7 +331,7 @@ final class ReviewApiFixture implements AutoCloseable {
         toReview(job(key), NextAction.RECONCILE);
     }
 
-    /** Claims the refund, begins the call, and moves it to review without a reply. */
+    /** Claims the refund, begins the call, and moves it to review without a response. */
     void toReview(long jobId, NextAction call) {
         Duration lease = Duration.ofSeconds(30);
         OperationKey key = new OperationKey(sql.sql("SELECT operation_key FROM refund_jobs WHERE id = ?")

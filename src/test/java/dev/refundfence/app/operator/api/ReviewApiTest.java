@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every resolution and refusal of the review API, over HTTP on a real database, without Temporal. */
+/** Every resolution and rejection of the review API, over HTTP on a real database, without Temporal. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -80,7 +80,7 @@ class ReviewApiTest {
     void cancel_rejects_sent_closed_and_unknown_refunds() {
         String key = fixture.lookedUp(5, "TWD");
 
-        assertThat(cancel("ann", key).brief()).isEqualTo("409 already_begun");
+        assertThat(cancel("ann", key).brief()).isEqualTo("409 already_sent");
         fixture.as("ann").resolve(key, "confirm_nothing_moved");
         assertThat(cancel("ann", key).brief()).isEqualTo("409 already_closed");
         assertThat(cancel("ann", "mistyped").brief()).isEqualTo("404 not_found");
@@ -134,7 +134,7 @@ class ReviewApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"limit=0", "limit=501", "limit=x", "cursor=x", "cursor=2026-01-01T00:00:00Z"})
-    void bad_page_is_refused(String query) {
+    void bad_page_is_rejected(String query) {
         assertThat(fixture.as("vera").get("/operator/v1/reviews?" + query).brief())
                 .isEqualTo("400 parameter_invalid");
     }
@@ -204,7 +204,7 @@ class ReviewApiTest {
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":1.5|400 body_invalid",
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":null|400 body_invalid",
             })
-    void incomplete_or_loose_body_is_refused_by_name(String one, String two, String three, String refusal) {
+    void incomplete_or_loose_body_is_rejected_by_name(String one, String two, String three, String rejection) {
         String key = fixture.lookedUp(900, "TWD");
         String body = "{\"resolution\":\"confirm_succeeded\",\"version\":\"%s\",%s,%s,%s}"
                 .formatted(fixture.as("ann").version(key), one, two, three);
@@ -212,7 +212,7 @@ class ReviewApiTest {
         assertThat(fixture.as("ann")
                         .post("/operator/v1/reviews/desk-shop/" + key + "/resolutions", body)
                         .brief())
-                .isEqualTo(refusal);
+                .isEqualTo(rejection);
         assertThat(fixture.state(key)).isEqualTo("manual_review");
     }
 
@@ -278,9 +278,9 @@ class ReviewApiTest {
         assertThat(fixture.as("ann").get(proposed.location()).body().findValuesAsString("operation_key"))
                 .containsExactly(key);
         assertThat(fixture.as("ann").approve(proposed.id(), "send 0.11 TWD").brief())
-                .isEqualTo("403 own_resolution");
+                .isEqualTo("403 self_approval");
         assertThat(fixture.as("ANN").approve(proposed.id(), "send 0.11 TWD").brief())
-                .isEqualTo("403 own_resolution");
+                .isEqualTo("403 self_approval");
         assertThat(fixture.state(key)).isEqualTo("manual_review");
 
         assertThat(fixture.as("bob").approve(proposed.id(), "send 0.11 TWD").brief())
@@ -326,7 +326,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void resolution_and_approval_of_what_moved_on_are_refused() {
+    void resolution_and_approval_of_what_moved_on_are_rejected() {
         String key = fixture.lookedUp(5000, "TWD");
         long proposed = confirm("ann", key).id();
         String seen = fixture.as("bob").version(key);
@@ -351,7 +351,7 @@ class ReviewApiTest {
 
         assertThat(tooEarly.brief()).isEqualTo("409 too_early");
         assertThat(tooEarly.raw().headers().firstValue("Retry-After")).isPresent();
-        assertThat(fixture.as("ann").resolve(old, "send_again").brief()).isEqualTo("409 key_too_old");
+        assertThat(fixture.as("ann").resolve(old, "send_again").brief()).isEqualTo("409 provider_key_expired");
     }
 
     @Test

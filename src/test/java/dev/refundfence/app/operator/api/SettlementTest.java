@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Uploading a settlement file: who may, what is refused, and which lines become evidence. */
+/** Uploading a settlement file: who may, what is rejected, and which lines become evidence. */
 @Tag("service")
 @Tag("slow")
 class SettlementTest {
@@ -67,7 +67,7 @@ class SettlementTest {
 
     @Test
     void missing_privilege_is_answered_as_permanent_and_logged_as_an_error_with_its_cause() throws Exception {
-        Path file = file(HEADER + line("refused-key", 900, "succeeded"));
+        Path file = file(HEADER + line("rejected-key", 900, "succeeded"));
         SchemaAccess access = fixture.access;
         JdbcClient owner = JdbcClient.create(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
@@ -78,7 +78,7 @@ class SettlementTest {
         owner.sql("REVOKE INSERT ON settlement_files FROM " + access.user()).update();
         try {
             assertThat(reconcile(file))
-                    .contains("database_refused", "will not help", "exit 1")
+                    .contains("database_error", "will not help", "exit 1")
                     .doesNotContain("nobody knows", "denied");
         } finally {
             runner.detachAppender(log);
@@ -91,7 +91,7 @@ class SettlementTest {
                 .extracting(event -> ThrowableProxyUtil.asString(event.getThrowableProxy()))
                 .asString()
                 .contains("INSERT command denied");
-        assertThat(reconcile(file)).contains("re_refused-key");
+        assertThat(reconcile(file)).contains("re_rejected-key");
     }
 
     @Test
@@ -108,7 +108,7 @@ class SettlementTest {
             assertThat(fixture.as("ann").upload(PATH, "text/csv", first).status())
                     .isEqualTo(202);
             assertThat(fixture.as("ann").upload(PATH, "text/csv", second).brief())
-                    .isEqualTo("429 too_many_at_once");
+                    .isEqualTo("429 too_many_concurrent_requests");
             assertThat(fixture.as("Bob").upload(PATH, "text/csv", colleagues).status())
                     .isEqualTo(202);
         }
@@ -160,7 +160,7 @@ class SettlementTest {
                 .isEqualTo("404 not_found");
         assertThat(fixture.as("vera").upload(PATH, "text/csv", file).brief()).isEqualTo("403 role_missing");
         assertThat(fixture.as("ann").upload(PATH, "text/plain", file).brief()).isEqualTo("415 media_type_unsupported");
-        assertThat(fixture.as("ann").upload(PATH, "text/csv", "").brief()).isEqualTo("422 file_refused");
+        assertThat(fixture.as("ann").upload(PATH, "text/csv", "").brief()).isEqualTo("422 file_invalid");
         assertThat(fixture.as("ann").upload(PATH, "text/csv", HEADER).status())
                 .as("a day without refunds")
                 .isIn(200, 202);
@@ -207,7 +207,7 @@ class SettlementTest {
     }
 
     @Test
-    void wrong_option_and_wrong_number_of_refunds_are_refused_before_anything_is_stored() throws IOException {
+    void wrong_option_and_wrong_number_of_refunds_are_rejected_before_anything_is_stored() throws IOException {
         Path file = file(HEADER + lines("counted", 3));
 
         assertThat(reconcile(file, "--since", "monday")).contains("--since must be", "exit 2");
@@ -219,7 +219,7 @@ class SettlementTest {
     }
 
     @Test
-    void file_in_big5_is_refused_whole_even_if_only_its_last_line_shows_it() throws IOException {
+    void file_in_big5_is_rejected_whole_even_if_only_its_last_line_shows_it() throws IOException {
         String text = HEADER + lines("big5-", 2_000) + ",re_退款,900,TWD,succeeded\n";
         Path file = Files.write(home.resolve("big5.csv"), text.getBytes(Charset.forName("Big5")));
 

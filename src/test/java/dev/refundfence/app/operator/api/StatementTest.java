@@ -250,7 +250,7 @@ class StatementTest {
 
         assertThatIllegalStateException().isThrownBy(() -> files.markStored(stopped));
         assertThat(ann.get(PATH + stopped).body().path("state").asString()).isEqualTo("interrupted");
-        assertThat(ann.get(PATH + stopped + "/statement").brief()).isEqualTo("409 file_not_done");
+        assertThat(ann.get(PATH + stopped + "/statement").brief()).isEqualTo("409 file_not_processed");
         assertThat(differences(other, "half")).containsExactly("missing open", "missing open");
 
         assertThat(upload(lines)).isEqualTo(stopped);

@@ -1,6 +1,6 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import io.grpc.Context;
 import io.grpc.Status;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /**
  * Sends the update {@code accept} to a refund's open run, or starts one. The update is retried if the run closes meanwhile. Every failure is a
- * {@link NoAnswerException}. Thread-safe.
+ * {@link NoResponseException}. Thread-safe.
  */
 final class AcceptUpdates {
 
@@ -93,8 +93,8 @@ final class AcceptUpdates {
         }
     }
 
-    private NoAnswerException noAnswer(Exception cause) {
-        return new NoAnswerException(
+    private NoResponseException noAnswer(Exception cause) {
+        return new NoResponseException(
                 "no answer through Temporal: " + new ConnectionProblems(client).explain(cause), cause);
     }
 
@@ -161,7 +161,7 @@ final class AcceptUpdates {
                 TimeUnit.NANOSECONDS.sleep(Math.min(time.toNanos(), leftNanos()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new NoAnswerException("interrupted", e);
+                throw new NoResponseException("interrupted", e);
             }
         }
     }

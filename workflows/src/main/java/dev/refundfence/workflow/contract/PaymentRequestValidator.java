@@ -5,7 +5,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Instant;
 import java.util.HashSet;
@@ -38,13 +38,13 @@ public final class PaymentRequestValidator {
     public record Parsed(ValidPaymentRequest request) implements ParseResult {}
 
     /** Malformed. {@code message} names the field and the fix. */
-    public record Refused(RefusalCode code, String message) implements ParseResult {}
+    public record Rejected(RejectionCode code, String message) implements ParseResult {}
 
     /**
      * Checks the ids, then the captured amount, then the earlier refunds, and returns the first error or the valid request. Never throws.
      */
     public static ParseResult parse(String caller, String paymentId, PaymentRequest request) {
-        Refused error = checkIds(caller, paymentId, request);
+        Rejected error = checkIds(caller, paymentId, request);
         if (error == null) {
             error = checkCaptured(request);
         }
@@ -79,7 +79,7 @@ public final class PaymentRequestValidator {
                 Objects.requireNonNullElse(request.earlierRefunds(), List.of()));
     }
 
-    private static @Nullable Refused checkIds(String caller, String paymentId, PaymentRequest request) {
+    private static @Nullable Rejected checkIds(String caller, String paymentId, PaymentRequest request) {
         if (isMissing(caller) || !Caller.isValid(caller)) {
             return bodyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
@@ -107,7 +107,7 @@ public final class PaymentRequestValidator {
         return null;
     }
 
-    private static @Nullable Refused checkCaptured(PaymentRequest request) {
+    private static @Nullable Rejected checkCaptured(PaymentRequest request) {
         if (request.capturedMinor() == null || request.currency() == null) {
             return request.capturedMinor() == null && request.currency() == null
                     ? null
@@ -115,18 +115,18 @@ public final class PaymentRequestValidator {
                             "captured_minor and currency must be given together, or both be left to the provider");
         }
         if (!Money.isCurrency(Money.normalizeCurrency(request.currency()))) {
-            return new Refused(RefusalCode.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
+            return new Rejected(RejectionCode.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
         }
         if (request.capturedMinor() <= 0 || request.capturedMinor() > Money.MAX_MINOR) {
-            return new Refused(
-                    RefusalCode.AMOUNT_INVALID,
+            return new Rejected(
+                    RejectionCode.AMOUNT_INVALID,
                     "captured_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is "
                             + request.capturedMinor());
         }
         return null;
     }
 
-    private static @Nullable Refused checkEarlierRefunds(List<EarlierRefund> refunds) {
+    private static @Nullable Rejected checkEarlierRefunds(List<EarlierRefund> refunds) {
         if (refunds.size() > MAX_EARLIER_REFUNDS) {
             return bodyInvalid(
                     "earlier_refunds must have at most " + MAX_EARLIER_REFUNDS + " entries; it has " + refunds.size());
@@ -170,8 +170,8 @@ public final class PaymentRequestValidator {
                 : null;
     }
 
-    private static Refused bodyInvalid(String message) {
-        return new Refused(RefusalCode.BODY_INVALID, message);
+    private static Rejected bodyInvalid(String message) {
+        return new Rejected(RejectionCode.BODY_INVALID, message);
     }
 
     // The request is read from JSON, so any field can be null despite its declared type.

@@ -1,12 +1,12 @@
 package dev.refundfence.workflow.contract;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
-import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.refund.WriteResult;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import java.util.UUID;
@@ -16,14 +16,14 @@ import java.util.UUID;
  * fencing token) belongs to the refund's newest claim.
  *
  * <p>The last five end a claim. Each checks the stored evidence under the refund's lock, and writes only what its name says. If the evidence
- * now calls for another of them, it writes nothing and returns that as {@link WriteAnswer#newVerdict}.
+ * now calls for another of them, it writes nothing and returns that as {@link WriteResult#newVerdict}.
  */
 @ActivityInterface
 public interface RefundActivities {
 
     /** Validates and stores the request and reserves its amount, or returns what is already stored. */
     @ActivityMethod(name = "accept")
-    AcceptAnswer accept(RefundRequest request);
+    IntakeResult accept(RefundRequest request);
 
     /** Cancels the refund if it cannot have been paid, and records that in the audit log. */
     @ActivityMethod(name = "cancel")
@@ -38,7 +38,7 @@ public interface RefundActivities {
      * {@code claimId} is random, and the same in retries.
      */
     @ActivityMethod(name = "claim")
-    ClaimAnswer claim(RefundKey key, UUID claimId);
+    ClaimResult claim(RefundKey key, UUID claimId);
 
     /**
      * Sends the refund to the provider, if the claim is still the newest and has made no call yet. It has no retries, but an operator's
@@ -53,23 +53,23 @@ public interface RefundActivities {
 
     /** Records the refund as paid. */
     @ActivityMethod(name = "complete")
-    WriteAnswer complete(Fence fence);
+    WriteResult complete(Fence fence);
 
     /** Schedules another send or lookup. */
     @ActivityMethod(name = "reschedule")
-    WriteAnswer reschedule(Fence fence);
+    WriteResult reschedule(Fence fence);
 
     /** Records that no money moved and none will. */
     @ActivityMethod(name = "fail")
-    WriteAnswer fail(Fence fence);
+    WriteResult fail(Fence fence);
 
     /** Records that a lost dispute has already paid the customer. */
     @ActivityMethod(name = "closeAsPaidAnotherWay")
-    WriteAnswer closeAsPaidAnotherWay(Fence fence);
+    WriteResult closeAsPaidAnotherWay(Fence fence);
 
     /** Hands the refund to an operator. */
     @ActivityMethod(name = "manualReview")
-    WriteAnswer manualReview(Fence fence);
+    WriteResult manualReview(Fence fence);
 
     /** The result of {@link #cancel}. */
     enum CancelResult {

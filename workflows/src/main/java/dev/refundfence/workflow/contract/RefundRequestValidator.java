@@ -7,7 +7,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ProviderFields;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.ValidRefundRequest.Extras;
@@ -28,15 +28,15 @@ public final class RefundRequestValidator {
     /** Well formed. Whether it fits its payment is checked later, when it is stored. */
     public record Parsed(ValidRefundRequest request) implements ParseResult {}
 
-    /** Malformed, and refused without being stored. {@code message} names the field and the fix. */
-    public record Refused(RefusalCode code, String message) implements ParseResult {}
+    /** Malformed, and rejected without being stored. {@code message} names the field and the fix. */
+    public record Rejected(RejectionCode code, String message) implements ParseResult {}
 
     /**
-     * Checks the fields in the order of {@link RefusalCode} and returns the first error. Never throws. The amount is checked only when the
+     * Checks the fields in the order of {@link RejectionCode} and returns the first error. Never throws. The amount is checked only when the
      * refund is stored, because a reused key or an unknown payment must be reported first.
      */
     public static ParseResult parse(RefundRequest request) {
-        Refused error = checkKey(request);
+        Rejected error = checkKey(request);
         if (error == null) {
             error = checkBody(request);
         }
@@ -49,8 +49,8 @@ public final class RefundRequestValidator {
         }
         PaymentRequestValidator.ParseResult parsed =
                 PaymentRequestValidator.parse(request.caller(), request.paymentId(), payment);
-        return parsed instanceof PaymentRequestValidator.Refused wrong
-                ? new Refused(wrong.code(), "payment: " + wrong.message())
+        return parsed instanceof PaymentRequestValidator.Rejected wrong
+                ? new Rejected(wrong.code(), "payment: " + wrong.message())
                 : new Parsed(toValidRequest(request, ((PaymentRequestValidator.Parsed) parsed).request()));
     }
 
@@ -101,7 +101,7 @@ public final class RefundRequestValidator {
         return new RefundKey(new Caller(request.caller()), new OperationKey(request.operationKey()));
     }
 
-    private static @Nullable Refused checkKey(RefundRequest request) {
+    private static @Nullable Rejected checkKey(RefundRequest request) {
         if (isMissing(request.caller()) || !Caller.isValid(request.caller())) {
             return keyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
@@ -114,7 +114,7 @@ public final class RefundRequestValidator {
         return null;
     }
 
-    private static @Nullable Refused checkBody(RefundRequest request) {
+    private static @Nullable Rejected checkBody(RefundRequest request) {
         if (isMissing(request.paymentId()) || !PaymentIds.isValid(request.paymentId())) {
             return bodyInvalid("payment_id must be " + PaymentIds.FORMAT_DESCRIPTION);
         }
@@ -149,12 +149,12 @@ public final class RefundRequestValidator {
         return request.providerFields() == null ? Map.of() : ProviderFields.copyOf(request.providerFields());
     }
 
-    private static Refused keyInvalid(String message) {
-        return new Refused(RefusalCode.IDEMPOTENCY_KEY_INVALID, message);
+    private static Rejected keyInvalid(String message) {
+        return new Rejected(RejectionCode.IDEMPOTENCY_KEY_INVALID, message);
     }
 
-    private static Refused bodyInvalid(String message) {
-        return new Refused(RefusalCode.BODY_INVALID, message);
+    private static Rejected bodyInvalid(String message) {
+        return new Rejected(RejectionCode.BODY_INVALID, message);
     }
 
     // The request is read from JSON, so any field can be null despite its declared type.

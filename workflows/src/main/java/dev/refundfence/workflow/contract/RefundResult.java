@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state {@code succeeded}, {@code failed}, {@code returned}, {@code cancelled} or {@code paid_another_way}. After the last one,
  *     do not request the money again
- * @param message the outcome in English; after a refusal, the field and the fix
+ * @param message the outcome in English; after a rejection, the field and the fix
  * @param paymentId the id under which the payment is stored
  * @param amountMinor the requested amount, in minor units of {@code currency}
  * @param movedMinor what the customer got, in minor units; null unless the refund has succeeded

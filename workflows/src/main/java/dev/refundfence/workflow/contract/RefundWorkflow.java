@@ -43,10 +43,10 @@ public interface RefundWorkflow {
     /**
      * The result of the update {@code accept}.
      *
-     * @param answer {@code accepted}, {@code already_accepted}, {@code conflict} or {@code refused}
+     * @param answer {@code accepted}, {@code already_accepted}, {@code conflict} or {@code rejected}
      * @param state the refund's state; null unless it is stored
-     * @param code the error code; null unless refused or in conflict
-     * @param message null unless refused or in conflict
+     * @param code the error code; null unless rejected or in conflict
+     * @param message null unless rejected or in conflict
      * @param refundableMinor what was left of the payment, in minor units; null unless the code is {@code exceeds_refundable}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -67,7 +67,7 @@ public interface RefundWorkflow {
         public static final String CONFLICT = "conflict";
 
         /** The request is rejected, and {@code code} says why. */
-        public static final String REFUSED = "refused";
+        public static final String REJECTED = "rejected";
 
         /** This result as given to a concurrent, identical request: "accepted" becomes "already_accepted". */
         AcceptResult asRepeat() {

@@ -43,7 +43,7 @@ public final class RequestSigner {
 
     private final SigningSecret secret;
 
-    /** Refuses a secret of fewer than 32 bytes in UTF-8 with an {@link IllegalArgumentException}. */
+    /** Rejects a secret of fewer than 32 bytes in UTF-8 with an {@link IllegalArgumentException}. */
     public RequestSigner(String secret) {
         this.secret = SigningSecret.of(secret);
     }

@@ -2,11 +2,11 @@ package dev.refundfence.workflow.contract;
 
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
-import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.CredentialsRejectedException;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
@@ -15,7 +15,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * A {@link RefundClient} that requests a refund by starting its workflow, with the update {@code accept}. Registration, status, outcomes and
  * cancellation use the HTTP API, and start no workflow.
  *
- * <p>A request is retried while Temporal is unavailable or busy. It throws {@link NoAnswerException} after its timeout, or at once if
+ * <p>A request is retried while Temporal is unavailable or busy. It throws {@link NoResponseException} after its timeout, or at once if
  * Temporal rejects the call (unknown namespace, no permission). Every request reaches the database, so if a restore has lost a refund,
  * repeating its request stores it again.
  *
@@ -102,9 +102,9 @@ public final class TemporalRefundClient implements RefundClient {
         String code = String.valueOf(result.code());
         Long refundableMinor = result.refundableMinor();
         if (code.startsWith("signature_")) {
-            throw new CredentialsRefusedException(caller.value(), code);
+            throw new CredentialsRejectedException(caller.value(), code);
         }
-        if (code.equals(RefusalCode.OPERATION_KEY_CANCELLED.word())) {
+        if (code.equals(RejectionCode.OPERATION_KEY_CANCELLED.word())) {
             // Any user of the namespace can forge a result. After this one the caller may pay in another way, so
             // confirm it.
             return http.request(refund);
@@ -112,7 +112,7 @@ public final class TemporalRefundClient implements RefundClient {
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
-            case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
+            case AcceptResult.CONFLICT, AcceptResult.REJECTED ->
                 Acceptance.fromErrorCode(
                         code,
                         String.valueOf(result.message()),
@@ -120,7 +120,7 @@ public final class TemporalRefundClient implements RefundClient {
                                 ? null
                                 : new Money(refundableMinor, refund.amount().currency()));
             default ->
-                throw new NoAnswerException(
+                throw new NoResponseException(
                         "the workers returned " + result.answer() + ", which this client is too old to know", null);
         };
     }

@@ -2,15 +2,15 @@ package dev.refundfence.client.testkit;
 
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
-import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.CredentialsRejectedException;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.NoResponseException;
 import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
-import dev.refundfence.client.RefundAnswer;
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.RefundOutcome;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
@@ -55,15 +55,15 @@ public final class FakeRefundClient implements RefundClient {
     private final Set<String> keysCancelledInAdvance = new HashSet<>();
     private final Set<String> disputedPaymentIds = new HashSet<>();
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
-    private final Map<String, Acceptance> storedRefusals = new HashMap<>();
+    private final Map<String, Acceptance> storedRejections = new HashMap<>();
     private final Map<String, Outcome> plannedOutcomes = new HashMap<>();
     private final List<String> keysInOrderOfOutcome = new ArrayList<>();
     private String cursorPrefix = UUID.randomUUID() + ".";
     private boolean sendsPaused;
     private boolean serviceDown;
     private boolean providerDown;
-    private boolean refusesCredentials;
-    private boolean losesNextReply;
+    private boolean rejectsCredentials;
+    private boolean losesNextResponse;
 
     /**
      * Makes this fake like a new one: it forgets its payments, refunds, planned outcomes and faults. An earlier cursor of
@@ -78,15 +78,15 @@ public final class FakeRefundClient implements RefundClient {
         keysCancelledInAdvance.clear();
         disputedPaymentIds.clear();
         refunds.clear();
-        storedRefusals.clear();
+        storedRejections.clear();
         plannedOutcomes.clear();
         keysInOrderOfOutcome.clear();
         cursorPrefix = UUID.randomUUID() + ".";
         sendsPaused = false;
         serviceDown = false;
         providerDown = false;
-        refusesCredentials = false;
-        losesNextReply = false;
+        rejectsCredentials = false;
+        losesNextResponse = false;
     }
 
     /** Sets the captured total at the fake provider, so that the payment can be registered without an amount. */
@@ -165,19 +165,19 @@ public final class FakeRefundClient implements RefundClient {
         List.copyOf(refunds.values()).forEach(this::sendIfReady);
     }
 
-    /** The next call takes effect, and then throws {@link NoAnswerException}. */
-    public synchronized void loseNextReply() {
-        losesNextReply = true;
+    /** The next call takes effect, and then throws {@link NoResponseException}. */
+    public synchronized void loseNextResponse() {
+        losesNextResponse = true;
     }
 
-    /** While the service is down, every call throws {@link NoAnswerException} and has no effect. */
+    /** While the service is down, every call throws {@link NoResponseException} and has no effect. */
     public synchronized void setServiceDown(boolean isDown) {
         serviceDown = isDown;
     }
 
-    /** While {@code refuses} is true, every call throws {@link CredentialsRefusedException} and has no effect. */
-    public synchronized void refuseCredentials(boolean refuses) {
-        refusesCredentials = refuses;
+    /** While {@code rejects} is true, every call throws {@link CredentialsRejectedException} and has no effect. */
+    public synchronized void rejectCredentials(boolean rejects) {
+        rejectsCredentials = rejects;
     }
 
     /**
@@ -194,8 +194,8 @@ public final class FakeRefundClient implements RefundClient {
     @Override
     public Registration register(NewPayment payment) {
         Registration result = callWithInjectedFaults(() -> storeUnderEitherId(payment));
-        return result instanceof Registration.Refused refused
-                ? Registration.fromErrorCode(refused.code(), refused.message())
+        return result instanceof Registration.Rejected rejected
+                ? Registration.fromErrorCode(rejected.code(), rejected.message())
                 : result;
     }
 
@@ -213,9 +213,9 @@ public final class FakeRefundClient implements RefundClient {
 
     /** Never waits, because the fake provider answers at once or not at all. */
     @Override
-    public synchronized RefundAnswer requestAndWait(NewRefund request, Duration atMost) {
+    public synchronized RefundOutcome requestAndWait(NewRefund request, Duration atMost) {
         Acceptance acceptance = request(request);
-        return new RefundAnswer(acceptance, acceptance.isAccepted() ? refunds.get(request.key()) : null);
+        return new RefundOutcome(acceptance, acceptance.isAccepted() ? refunds.get(request.key()) : null);
     }
 
     @Override
@@ -255,21 +255,21 @@ public final class FakeRefundClient implements RefundClient {
                 setOutcome(refund, new Outcome(State.CANCELLED, null));
                 return Cancellation.CANCELLED;
             }
-            return refund.state().isClosed() ? Cancellation.ALREADY_CLOSED : Cancellation.ALREADY_BEGUN;
+            return refund.state().isClosed() ? Cancellation.ALREADY_CLOSED : Cancellation.ALREADY_SENT;
         });
     }
 
     private synchronized <T> T callWithInjectedFaults(Supplier<T> work) {
         if (serviceDown) {
-            throw new NoAnswerException("the fake service is down", null);
+            throw new NoResponseException("the fake service is down", null);
         }
-        if (refusesCredentials) {
-            throw new CredentialsRefusedException("fake", "the test says so");
+        if (rejectsCredentials) {
+            throw new CredentialsRejectedException("fake", "the test says so");
         }
         T result = work.get();
-        if (losesNextReply) {
-            losesNextReply = false;
-            throw new NoAnswerException("the fake service has lost its reply", null);
+        if (losesNextResponse) {
+            losesNextResponse = false;
+            throw new NoResponseException("the fake service has lost its response", null);
         }
         return result;
     }
@@ -286,7 +286,7 @@ public final class FakeRefundClient implements RefundClient {
                 && providersId.equals(registeredIdOf(payment))
                 && !storedIdsBySecondId.containsValue(providersId);
         Registration result = storePayment(getsSecondId ? providersId : id, payment);
-        if (getsSecondId && !(result instanceof Registration.Refused)) {
+        if (getsSecondId && !(result instanceof Registration.Rejected)) {
             storedIdsBySecondId.put(id, providersId);
         }
         return result;
@@ -297,17 +297,17 @@ public final class FakeRefundClient implements RefundClient {
         if (stored == null
                 ? registeredIdOf(payment) != null
                 : !stored.registered().isSameAtProviderAs(payment)) {
-            return new Registration.Refused(
+            return new Registration.Rejected(
                     "payment_conflict", "payment_id names another payment, or this payment has another id");
         }
         if (providerDown
                 && (payment.captured() == null || !payment.earlierRefunds().isEmpty())) {
-            return new Registration.Refused("provider_unavailable", "the fake provider is down");
+            return new Registration.Rejected("provider_unavailable", "the fake provider is down");
         }
         Money given =
                 payment.captured() == null ? capturedAtProvider.get(payment.providerPaymentId()) : payment.captured();
         if (given == null) {
-            return new Registration.Refused(
+            return new Registration.Rejected(
                     "payment_unknown", "provider_payment_id: the test has not called setCapturedTotal for it");
         }
         Money captured = stored == null ? given : larger(stored.captured(), given);
@@ -321,7 +321,7 @@ public final class FakeRefundClient implements RefundClient {
                         .mapToLong(EarlierRefund::amountMinor)
                         .sum());
         if (refundedElsewhereMinor > captured.minor() || keyed.stream().anyMatch(this::hasConflictingKey)) {
-            return new Registration.Refused(
+            return new Registration.Rejected(
                     "history_invalid", "earlier_refunds: they exceed what was captured, or a key names another refund");
         }
         var registered = new NewPayment(
@@ -360,7 +360,7 @@ public final class FakeRefundClient implements RefundClient {
     /**
      * Registers the payment that the request carries, and accepts the refund. If the provider's payment is already registered under a
      * different payment id, the registered id is used, provided that either of these two ids equals {@code providerPaymentId}. Otherwise
-     * the request is refused as {@code payment_conflict}.
+     * the request is rejected as {@code payment_conflict}.
      */
     private Acceptance registerAndAccept(NewPayment payment, NewRefund request) {
         String registeredId = registeredIdOf(payment);
@@ -375,8 +375,8 @@ public final class FakeRefundClient implements RefundClient {
         }
         boolean hasOwnId = !payment.paymentId().equals(payment.providerPaymentId());
         Registration registration = hasOwnId ? storeUnderEitherId(payment) : storePayment(id, payment);
-        if (registration instanceof Registration.Refused refused && !isRepeat(request, id)) {
-            return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
+        if (registration instanceof Registration.Rejected rejected && !isRepeat(request, id)) {
+            return Acceptance.fromErrorCode(rejected.code(), "payment: " + rejected.message());
         }
         Payment stored = payments.get(id);
         if (stored != null
@@ -425,17 +425,17 @@ public final class FakeRefundClient implements RefundClient {
     private Acceptance acceptUnlessKeyIsUsed(NewRefund request) {
         Refund stored = refunds.get(request.key());
         if (stored == null) {
-            return acceptOrRefuseNew(request);
+            return acceptOrRejectNew(request);
         }
         return isRepeat(request, request.paymentId())
-                ? storedRefusals.getOrDefault(request.key(), new Acceptance.AlreadyAccepted())
+                ? storedRejections.getOrDefault(request.key(), new Acceptance.AlreadyAccepted())
                 : new Acceptance.Conflict(
                         "the key already names a refund of " + stored.request().amount() + " for payment "
                                 + stored.request().paymentId() + ", in the state " + stored.state()
                                 + ". A new key would request a second refund");
     }
 
-    private Acceptance acceptOrRefuseNew(NewRefund request) {
+    private Acceptance acceptOrRejectNew(NewRefund request) {
         Payment payment = payments.get(request.paymentId());
         if (payment == null) {
             return Acceptance.fromErrorCode("payment_unknown", "payment_id: register the payment first");
@@ -457,7 +457,7 @@ public final class FakeRefundClient implements RefundClient {
         Long seen = request.seenRefundableMinor();
         if (seen != null && seen != left) {
             long meant = seen > 0 && seen < captured.minor() ? seen : captured.minor();
-            return storeRefusal(
+            return storeRejection(
                     withAmount(request, meant),
                     "balance_changed",
                     "seen_refundable_minor: " + new Money(left, captured.currency()) + " is refundable now",
@@ -467,10 +467,10 @@ public final class FakeRefundClient implements RefundClient {
             return Acceptance.fromErrorCode("provider_unavailable", "the fake provider is down");
         }
         if (request.all() && hasOpenRefund(request.paymentId())) {
-            return Acceptance.fromErrorCode("balance_undecided", "all: another refund of the payment is open");
+            return Acceptance.fromErrorCode("balance_reserved", "all: another refund of the payment is open");
         }
         if (left == 0 || request.amount().minor() > left) {
-            return storeRefusal(
+            return storeRejection(
                     withAmount(request, captured.minor()),
                     "exceeds_refundable",
                     "amount_minor: only " + new Money(left, captured.currency()) + " was left of the payment",
@@ -511,11 +511,11 @@ public final class FakeRefundClient implements RefundClient {
         return new Acceptance.AlreadyAccepted();
     }
 
-    private Acceptance storeRefusal(NewRefund request, String code, String message, @Nullable Money refundable) {
-        Acceptance refusal = Acceptance.fromErrorCode(code, message, refundable);
+    private Acceptance storeRejection(NewRefund request, String code, String message, @Nullable Money refundable) {
+        Acceptance rejection = Acceptance.fromErrorCode(code, message, refundable);
         refunds.put(request.key(), new Refund(request, State.FAILED, null, null, code, null, false, refundable));
-        storedRefusals.put(request.key(), refusal);
-        return refusal;
+        storedRejections.put(request.key(), rejection);
+        return rejection;
     }
 
     private long refundedOrReservedMinor(String paymentId) {

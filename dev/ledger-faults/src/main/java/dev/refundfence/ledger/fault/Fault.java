@@ -37,7 +37,7 @@ final class Fault {
         return Objects.requireNonNullElse(spec.ms(), 0L);
     }
 
-    /** The error that this fault adds to the amounts in the ledger's reply, in minor units. */
+    /** The error that this fault adds to the amounts in the ledger's response, in minor units. */
     long amountErrorMinor() {
         return Objects.requireNonNullElse(spec.byMinor(), 1L);
     }
@@ -82,8 +82,8 @@ final class Fault {
      * The properties of a request that decide whether a fault applies to it.
      *
      * @param key the idempotency key that is sent or looked up; null when a debit's refunds are listed
-     * @param refTx the debit that is refunded, or whose refunds are listed; null in the look-up of a debit
-     * @param executesNothing whether the request executes nothing, because it is a look-up or repeats an earlier request
+     * @param refTx the debit that is refunded, or whose refunds are listed; null in the lookup of a debit
+     * @param executesNothing whether the request executes nothing, because it is a lookup or repeats an earlier request
      */
     record CandidateRequest(@Nullable String key, @Nullable String refTx, boolean executesNothing) {}
 }

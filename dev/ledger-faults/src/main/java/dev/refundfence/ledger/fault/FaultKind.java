@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The faults that can be injected. {@code docs/reference/ledger.md} describes each. */
 enum FaultKind {
-    CUT_REPLY(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
-    DELAY_AFTER(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
-    ANSWER_500(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
-    ANSWER_502(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
-    WRONG_AMOUNT(InjectionPoint.REFUND_REPLY_BODY, InjectionPoint.LOOK_UP_REPLY_BODY),
+    CUT_RESPONSE(InjectionPoint.BEFORE_REFUND_RESPONSE, InjectionPoint.BEFORE_LOOKUP_RESPONSE),
+    DELAY_AFTER(InjectionPoint.BEFORE_REFUND_RESPONSE, InjectionPoint.BEFORE_LOOKUP_RESPONSE),
+    ANSWER_500(InjectionPoint.BEFORE_REFUND_RESPONSE, InjectionPoint.BEFORE_LOOKUP_RESPONSE),
+    ANSWER_502(InjectionPoint.BEFORE_REFUND_RESPONSE, InjectionPoint.BEFORE_LOOKUP_RESPONSE),
+    WRONG_AMOUNT(InjectionPoint.REFUND_RESPONSE_BODY, InjectionPoint.LOOKUP_RESPONSE_BODY),
     DELAY_BEFORE(InjectionPoint.REQUEST_RECEIVED, null),
-    ANSWER_429(InjectionPoint.REQUEST_RECEIVED, InjectionPoint.BEFORE_LOOK_UP_REPLY),
+    ANSWER_429(InjectionPoint.REQUEST_RECEIVED, InjectionPoint.BEFORE_LOOKUP_RESPONSE),
     HIDE(InjectionPoint.BEFORE_EXECUTION, null),
     PEND(InjectionPoint.BEFORE_EXECUTION, null),
     WEBHOOK_FIRST(InjectionPoint.BEFORE_EXECUTION, null),
@@ -32,31 +32,31 @@ enum FaultKind {
         BEFORE_EXECUTION,
         /** A refund was executed by this request. */
         AFTER_EXECUTION,
-        /** The reply to a refund request, new or replayed, is ready but not sent. */
-        BEFORE_REFUND_REPLY,
-        /** The reply to a refund request is being built, and its amounts can be changed. */
-        REFUND_REPLY_BODY,
-        /** The reply to a look-up is ready but not sent. */
-        BEFORE_LOOK_UP_REPLY,
-        /** The reply to a look-up is being built, and its amounts can be changed. Occurs once for each refund in the reply. */
-        LOOK_UP_REPLY_BODY
+        /** The response to a refund request, new or replayed, is ready but not sent. */
+        BEFORE_REFUND_RESPONSE,
+        /** The response to a refund request is being built, and its amounts can be changed. */
+        REFUND_RESPONSE_BODY,
+        /** The response to a lookup is ready but not sent. */
+        BEFORE_LOOKUP_RESPONSE,
+        /** The response to a lookup is being built, and its amounts can be changed. Occurs once for each refund in the response. */
+        LOOKUP_RESPONSE_BODY
     }
 
     final InjectionPoint refundInjectionPoint;
 
-    /** The point at which this fault is injected into a look-up; null if it does not apply to look-ups. */
-    final @Nullable InjectionPoint lookUpInjectionPoint;
+    /** The point at which this fault is injected into a lookup; null if it does not apply to lookups. */
+    final @Nullable InjectionPoint lookupInjectionPoint;
 
-    FaultKind(InjectionPoint inRefunds, @Nullable InjectionPoint inLookUps) {
+    FaultKind(InjectionPoint inRefunds, @Nullable InjectionPoint inLookups) {
         this.refundInjectionPoint = inRefunds;
-        this.lookUpInjectionPoint = inLookUps;
+        this.lookupInjectionPoint = inLookups;
     }
 
     static List<String> jsonNames() {
         return Arrays.stream(values()).map(FaultKind::jsonName).toList();
     }
 
-    /** The fault's name in the JSON that configures faults, such as {@code cut_reply}. */
+    /** The fault's name in the JSON that configures faults, such as {@code cut_response}. */
     String jsonName() {
         return name().toLowerCase(Locale.ROOT);
     }

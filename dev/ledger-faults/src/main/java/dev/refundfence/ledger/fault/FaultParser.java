@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Validates one item of the list of faults to inject (the plan), so that a mistake is refused instead of silently injecting nothing. */
+/** Validates one item of the list of faults to inject (the plan), so that a mistake is rejected instead of silently injecting nothing. */
 final class FaultParser {
 
     private static final long MAX_MS = 3_600_000;
@@ -35,8 +35,8 @@ final class FaultParser {
                 .orElseThrow(() -> invalid("do", "one of " + String.join(", ", FaultKind.jsonNames())));
         InjectionPoint point = switch (Objects.requireNonNullElse(spec.on(), "refund")) {
             case "refund" -> kind.refundInjectionPoint;
-            case "look_up" -> kind.lookUpInjectionPoint;
-            default -> throw invalid("on", "refund (the default) or look_up");
+            case "lookup" -> kind.lookupInjectionPoint;
+            default -> throw invalid("on", "refund (the default) or lookup");
         };
         if (point == null) {
             throw invalid("on", "left out: " + kind.jsonName() + " applies only to refunds");
@@ -61,8 +61,8 @@ final class FaultParser {
         if (spec.probability() != null && !(spec.probability() > 0 && spec.probability() <= 1)) {
             throw invalid("probability", "above 0 and at most 1");
         }
-        if (spec.every() != null && "look_up".equals(spec.on())) {
-            throw invalid("every", "left out on look_up, where nothing is executed");
+        if (spec.every() != null && "lookup".equals(spec.on())) {
+            throw invalid("every", "left out on lookup, where nothing is executed");
         }
         checkRange("every", spec.every(), 1, Long.MAX_VALUE);
         checkRange("times", spec.times(), 1, Long.MAX_VALUE);

@@ -106,7 +106,7 @@ class FaultPlan {
         return plan.faults().contains(fault) ? plan.replaced() : new CountDownLatch(0);
     }
 
-    /** Hides the refund from look-ups for {@code ms} milliseconds; if null, until the plan is replaced. */
+    /** Hides the refund from lookups for {@code ms} milliseconds; if null, until the plan is replaced. */
     void hide(String key, @Nullable Long ms) {
         hiddenUntilByRefundKey.put(
                 key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));

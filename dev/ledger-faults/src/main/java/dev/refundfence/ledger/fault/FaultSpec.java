@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The JSON of one failure for the ledger to simulate, as {@code docs/reference/ledger.md} describes it. Omitted fields are null.
  *
  * @param kind a {@link FaultKind} in lower case
- * @param on the kind of request to affect: {@code refund}, which is the default, or {@code look_up}
+ * @param on the kind of request to affect: {@code refund}, which is the default, or {@code lookup}
  * @param forKey selects the requests with this idempotency key
  * @param forRefTx selects the requests about the refunds of this debit (a payment at the ledger)
  * @param probability selects each request with this probability

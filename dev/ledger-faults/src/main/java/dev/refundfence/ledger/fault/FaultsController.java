@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Lets tests choose the failures that the ledger simulates, and see what money moved whatever the replies said. Profiles dev and test only.
+ * Lets tests choose the failures that the ledger simulates, and see what money moved whatever the responses said. Profiles dev and test only.
  */
 @RestController
 @Profile({"dev", "test"})
@@ -37,7 +37,7 @@ class FaultsController {
         this.bookkeeper = bookkeeper;
     }
 
-    /** The totals that were debited, refunded and taken back under one idempotency key, whatever the faulty replies said. */
+    /** The totals that were debited, refunded and taken back under one idempotency key, whatever the faulty responses said. */
     record Movements(List<MovedMoney.Total> items) {}
 
     /** Whether the request changed the refund's status ({@code applied}), and the refund as it is afterwards ({@code answer}). */

@@ -42,7 +42,7 @@ class FaultyWebhookSender implements WebhookSender {
         }
     }
 
-    /** If the refund's fault is to send its webhook before its reply, waits for that delivery, at most for the webhook time-out. */
+    /** If the refund's fault is to send its webhook before its response, waits for that delivery, at most for the webhook timeout. */
     void awaitDeliveryIfWebhookFirst(String key) {
         CountDownLatch waiting = awaitedDeliveries.get(key);
         if (waiting != null) {
@@ -61,7 +61,7 @@ class FaultyWebhookSender implements WebhookSender {
         releasesByRefundKey.put(key, release);
     }
 
-    /** Waits at most for the webhook time-out, like a slow receiver, so that a hold that nobody ends does not stop other webhooks. */
+    /** Waits at most for the webhook timeout, like a slow receiver, so that a hold that nobody ends does not stop other webhooks. */
     private boolean awaitRelease(String key) {
         CountDownLatch release = releasesByRefundKey.get(key);
         try {

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /**
- * Sums the money that moved under an idempotency key from the stored debits and refunds, so that a test need not trust faulty replies. A
+ * Sums the money that moved under an idempotency key from the stored debits and refunds, so that a test need not trust faulty responses. A
  * refund that was later reversed is reported twice: once as REFUND, once as RETURN.
  */
 @Component

@@ -73,8 +73,8 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
     }
 
     /**
-     * The refund of the current HTTP request. It is kept as a request attribute for {@link FaultyReplies}, which needs the caller's name to
-     * change the refund later, and cannot find it in the reply.
+     * The refund of the current HTTP request. It is kept as a request attribute for {@link FaultyResponses}, which needs the caller's name to
+     * change the refund later, and cannot find it in the response.
      *
      * @param pendingFault the fault that keeps the refund pending, if any
      */

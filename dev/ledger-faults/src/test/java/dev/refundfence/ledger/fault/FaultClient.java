@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.LedgerClient;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 
 /** A client of a ledger with fault injection. Its wallet had 1000, of which 500 are debited under {@code pay-1}. */
 record FaultClient(LedgerClient caller) {
@@ -17,21 +17,21 @@ record FaultClient(LedgerClient caller) {
     }
 
     /** {@code faults}: JSON objects with commas between, quoted by apostrophes. */
-    Reply plan(String faults) {
-        Reply set = setting("{'seed':7,'faults':[" + faults + "]}");
+    Response plan(String faults) {
+        Response set = setting("{'seed':7,'faults':[" + faults + "]}");
         assertThat(set.status()).as(set.raw().body()).isEqualTo(200);
         return set;
     }
 
-    Reply setting(String plan) {
+    Response setting(String plan) {
         return caller.put("/ledger/_faults", plan.replace('\'', '"'));
     }
 
-    Reply refund(String key) {
+    Response refund(String key) {
         return caller.refund(key, "pay-1", 100);
     }
 
-    Reply lookUp(String key) {
+    Response lookUp(String key) {
         return caller.get("/ledger/v1/transactions/" + key);
     }
 
@@ -53,7 +53,7 @@ record FaultClient(LedgerClient caller) {
                 .asLong();
     }
 
-    Reply changeStatus(String key, String change) {
+    Response changeStatus(String key, String change) {
         return caller.post(
                 "/ledger/_faults/status-changes",
                 null,

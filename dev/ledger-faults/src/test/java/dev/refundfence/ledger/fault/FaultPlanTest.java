@@ -21,7 +21,7 @@ class FaultPlanTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {'do':'explode','every':1}                           | the field faults[0].do must be one of cut_reply, delay_after
+            {'do':'explode','every':1}                           | the field faults[0].do must be one of cut_response, delay_after
             {'every':1}                                          | the field faults[0].do must be one of
             {'do':'answer_500'}                                  | faults[0] must have exactly one of for_key
             {'do':'answer_500','every':1,'for_key':'a'}          | faults[0] must have exactly one of for_key
@@ -36,20 +36,20 @@ class FaultPlanTest {
             {'do':'delay_after','every':1,'ms':-1}               | the field faults[0].ms must be 0 to 3600000
             {'do':'pend','every':1,'end':'maybe'}                | the field faults[0].end must be ok or failed
             {'do':'hide','every':1,'end':'ok'}                   | the field faults[0].end must be left out
-            {'do':'hide','on':'look_up','every':1}               | the field faults[0].on must be left out: hide
+            {'do':'hide','on':'lookup','every':1}               | the field faults[0].on must be left out: hide
             {'do':'answer_500','on':'tuesdays','every':1}        | the field faults[0].on must be refund
-            {'do':'answer_500','on':'look_up','every':1}         | the field faults[0].every must be left out
+            {'do':'answer_500','on':'lookup','every':1}         | the field faults[0].every must be left out
             {'do':'wrong_amount','every':1,'by_minor':'1'}       | the field faults.[0].by_minor is missing or must be
             {'do':'answer_500','evry':1}                         | the field faults.[0].evry is not known
             """)
-    void fault_that_is_not_understood_is_refused_by_name(String fault, String refusal) {
+    void fault_that_is_not_understood_is_rejected_by_name(String fault, String rejection) {
         assertThatThrownBy(() -> plan("{'faults':[" + fault + "]}"))
                 .isInstanceOf(ProblemException.class)
-                .hasMessageContaining(refusal);
+                .hasMessageContaining(rejection);
     }
 
     @Test
-    void plan_with_a_null_among_its_faults_or_with_too_many_is_refused() {
+    void plan_with_a_null_among_its_faults_or_with_too_many_is_rejected() {
         assertThatThrownBy(() -> plan("{'faults':[null]}")).isInstanceOf(ProblemException.class);
         String many = "{'do':'answer_500','every':1},".repeat(101);
         assertThatThrownBy(() -> plan("{'faults':[" + many.substring(0, many.length() - 1) + "]}"))
@@ -93,7 +93,7 @@ class FaultPlanTest {
     }
 
     private static boolean applies(FaultPlan plan, CandidateRequest asked) {
-        return plan.selectFaults(InjectionPoint.BEFORE_REFUND_REPLY, asked)
+        return plan.selectFaults(InjectionPoint.BEFORE_REFUND_RESPONSE, asked)
                 .findAny()
                 .isPresent();
     }

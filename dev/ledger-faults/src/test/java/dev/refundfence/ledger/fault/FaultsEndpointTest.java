@@ -26,7 +26,7 @@ class FaultsEndpointTest {
     }
 
     @Test
-    void unknown_query_parameter_is_refused() {
+    void unknown_query_parameter_is_rejected() {
         LedgerClient caller = LedgerClient.fresh(DevLedger.RUNNING);
         assertThat(caller.get("/ledger/_faults/movements?key=a&refTx=a").code()).isEqualTo("parameter_invalid");
     }

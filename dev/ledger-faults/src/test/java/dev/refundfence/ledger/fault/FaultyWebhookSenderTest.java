@@ -13,18 +13,18 @@ import org.junit.jupiter.api.Test;
 class FaultyWebhookSenderTest {
 
     @Test
-    void reply_that_waits_already_goes_on_when_the_webhook_arrives_and_not_when_it_could_have_been_tried()
+    void response_that_waits_already_goes_on_when_the_webhook_arrives_and_not_when_it_could_have_been_tried()
             throws InterruptedException {
         FaultyWebhookSender sender = new FaultyWebhookSender((webhook, event) -> new WebhookSender.Delivered());
         sender.setFault("refund-1", FaultKind.WEBHOOK_FIRST);
-        Thread reply = Thread.ofPlatform().start(() -> sender.awaitDeliveryIfWebhookFirst("refund-1"));
-        while (reply.getState() != Thread.State.TIMED_WAITING) {
+        Thread response = Thread.ofPlatform().start(() -> sender.awaitDeliveryIfWebhookFirst("refund-1"));
+        while (response.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
         sender.send(
                 Webhook.of(URI.create("http://shop/hook"), new byte[32]),
                 new DueEvent("1", "refund.succeeded", Instant.EPOCH, "{\"tx_id\":\"refund-1\"}", 1, Duration.ZERO));
         Duration wellBefore = WebhookSender.TIMEOUT.dividedBy(2);
-        assertThat(reply.join(wellBefore)).isTrue();
+        assertThat(response.join(wellBefore)).isTrue();
     }
 }

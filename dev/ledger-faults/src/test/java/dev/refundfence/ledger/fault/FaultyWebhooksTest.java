@@ -49,7 +49,7 @@ class FaultyWebhooksTest {
     }
 
     @Test
-    void webhook_first_has_arrived_when_the_reply_comes() {
+    void webhook_first_has_arrived_when_the_response_comes() {
         callAs("first");
         client.plan("{'do':'webhook_first','for_key':'first-1'}");
         client.refund("first-1");

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.LedgerClient.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Response;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -31,7 +31,7 @@ class LongWorkTest {
     @Test
     void pending_refund_is_accepted_with_202_and_stays_so_until_it_is_ended() {
         client.plan("{'do':'pend','for_key':'refund-1'}");
-        Reply first = client.refund("refund-1");
+        Response first = client.refund("refund-1");
         assertThat(first.status()).isEqualTo(202);
         assertThat(first.text("status")).isEqualTo("PENDING");
         assertThat(client.refund("refund-1").status()).isEqualTo(202);
@@ -56,7 +56,7 @@ class LongWorkTest {
     }
 
     @Test
-    void refused_refund_is_never_pending() {
+    void rejected_refund_is_never_pending() {
         client.plan("{'do':'pend','for_key':'refund-1'}");
         assertThat(client.caller().refund("refund-1", "pay-1", 501).text("status"))
                 .isEqualTo("EXCEEDS_REFUNDABLE");
@@ -114,10 +114,10 @@ class LongWorkTest {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
-        List<CompletableFuture<Reply>> all = IntStream.range(0, 8)
+        List<CompletableFuture<Response>> all = IntStream.range(0, 8)
                 .mapToObj(i -> CompletableFuture.supplyAsync(() -> client.refund(key), Thread::startVirtualThread))
                 .toList();
-        all.forEach(reply -> assertThat(reply.join().status()).isIn(200, 409));
+        all.forEach(response -> assertThat(response.join().status()).isIn(200, 409));
         assertThat(client.moved("key=" + key)).isEqualTo("2/200");
     }
 
@@ -148,7 +148,7 @@ class LongWorkTest {
     @Test
     void change_that_is_not_possible_changes_nothing_and_says_how_the_refund_stands() {
         client.refund("refund-1");
-        Reply again = client.changeStatus("refund-1", "failed");
+        Response again = client.changeStatus("refund-1", "failed");
         assertThat(again.body().path("applied").asBoolean()).isFalse();
         assertThat(again.body().path("answer").path("status").asString()).isEqualTo("OK");
         assertThat(client.changeStatus("refund-9", "ok").code()).isEqualTo("not_found");

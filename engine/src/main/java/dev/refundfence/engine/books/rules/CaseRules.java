@@ -36,7 +36,8 @@ record CaseRules(PaymentBooks books) {
             boolean isUnapprovedTransfer =
                     outflow.kind() == OutflowKind.TRANSFER && outflow.state() == OutflowState.REPORTED;
             if (isUnapprovedTransfer || outflow.status().isOverdue()) {
-                CaseReason reason = isUnapprovedTransfer ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
+                CaseReason reason =
+                        isUnapprovedTransfer ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.REPORT_UNCONFIRMED;
                 cases.add(new Case(reason, outflow.paysRefundId(), outflow.id(), books.countedMinor(outflow), ""));
             }
         }
@@ -141,7 +142,7 @@ record CaseRules(PaymentBooks books) {
             boolean matchesBooking = books.isPayoutReportedToCaller(solePayout)
                     && (solePayout.amount() == null || booking.moved().equals(solePayout.amount()));
             if (!matchesBooking || mayRefundIdBeMistyped(solePayout)) {
-                return CaseReason.BOOKING_DIFFERS;
+                return CaseReason.RECORDED_REFUND_MISMATCH;
             }
             return solePayout.isPending() && !solePayout.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }

@@ -110,7 +110,7 @@ public record Outflow(
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
     }
 
-    /** Whether it has failed or operators dismissed it, but a webhook that no look-up has checked yet says otherwise. */
+    /** Whether it has failed or operators dismissed it, but a webhook that no lookup has checked yet says otherwise. */
     public boolean isReversedButContradicted() {
         OutflowStatus.OpenHint hint = status.openHint();
         return !lowersBalance() && hint != null && !hint.refutable() && status.hasContradictingHint();
@@ -140,9 +140,9 @@ public record Outflow(
     }
 
     /** Whether the outflow must be looked up: it is pending, has an unchecked report, or is {@code watched}. */
-    public boolean needsLookUp() {
+    public boolean needsLookup() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedChargeback();
-        return status.needsLookUp()
+        return status.needsLookup()
                 || (kind != OutflowKind.TRANSFER
                         && watched
                         && (lowersBalance() || isDismissedButShownPaid() || isDismissedUnproven));

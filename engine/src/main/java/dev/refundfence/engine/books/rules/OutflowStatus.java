@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What is known about one outflow (a refund, chargeback or transfer), and how reports and operators change that. A <em>proof</em> is a
- * report that we trust, such as the reply to our own call. A <em>hint</em>, such as most webhooks or a file's line, must be checked by a
- * look-up at the provider. All methods are pure, and {@code now} is database time.
+ * report that we trust, such as the response to our own call. A <em>hint</em>, such as most webhooks or a file's line, must be checked by a
+ * lookup at the provider. All methods are pure, and {@code now} is database time.
  *
- * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still lowers the balance. A look-up then
- * proves the failure, which reverses the outflow. If no look-up answers for a day, the hint is overdue, and operators must decide.
+ * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still lowers the balance. A lookup then
+ * proves the failure, which reverses the outflow. If no lookup answers for a day, the hint is overdue, and operators must decide.
  *
  * @param proven the status in the provider's latest proof; null if there is none
  * @param overruled whether operators have set the state, or have named this outflow as the money that paid a refund
@@ -33,22 +33,22 @@ public record OutflowStatus(
     public static final OutflowStatus NONE = new OutflowStatus(OutflowState.REVERSED, null, false, null);
 
     /**
-     * A hint that no look-up has confirmed or refuted yet.
+     * A hint that no lookup has confirmed or refuted yet.
      *
-     * @param refutable whether it came from an operator or a file, so that it is dropped once enough look-ups contradict it
-     * @param denials how many look-ups have contradicted it
-     * @param overdue whether look-ups have not settled it, so that operators must decide
+     * @param refutable whether it came from an operator or a file, so that it is dropped once enough lookups contradict it
+     * @param denials how many lookups have contradicted it
+     * @param overdue whether lookups have not settled it, so that operators must decide
      */
     public record OpenHint(Status reportedStatus, boolean refutable, Instant since, int denials, boolean overdue) {
 
-        // Hints arrive in any order, and a look-up may not show a failure yet. So a hint of a failure is never replaced
+        // Hints arrive in any order, and a lookup may not show a failure yet. So a hint of a failure is never replaced
         // by a later hint.
         private OpenHint mergedWith(Status newStatus, boolean newIsRefutable) {
             if (reportedStatus == Status.FAILED && newStatus != Status.FAILED) {
                 return this;
             }
             // A hint of a success does not replace the earlier hint's status, such as "pending". If it did, a delayed,
-            // older proof of success would close the merged hint, and no look-up would ever check the earlier one.
+            // older proof of success would close the merged hint, and no lookup would ever check the earlier one.
             if (newStatus == Status.SUCCEEDED) {
                 return new OpenHint(reportedStatus, newIsRefutable && refutable, since, 0, overdue);
             }
@@ -56,18 +56,18 @@ public record OutflowStatus(
                     newStatus, newIsRefutable && (refutable || reportedStatus != newStatus), since, 0, overdue);
         }
 
-        private OpenHint afterContradictingLookUp(LookupPromise lookUpGuarantees, Instant now) {
-            return now.isBefore(since.plus(lookUpGuarantees.visibilityDelay()))
+        private OpenHint afterContradictingLookup(LookupPromise lookupGuarantees, Instant now) {
+            return now.isBefore(since.plus(lookupGuarantees.visibilityDelay()))
                     ? this
                     : new OpenHint(reportedStatus, refutable, since, denials + 1, overdue);
         }
 
-        // A hint is refuted by as many contradicting look-ups, over as long a time, as this provider needs before its
+        // A hint is refuted by as many contradicting lookups, over as long a time, as this provider needs before its
         // "not found" is trusted.
-        private boolean isRefuted(LookupPromise lookUpGuarantees, Instant now) {
-            return denials >= lookUpGuarantees.notFoundTimes()
+        private boolean isRefuted(LookupPromise lookupGuarantees, Instant now) {
+            return denials >= lookupGuarantees.notFoundTimes()
                     && !now.isBefore(
-                            since.plus(lookUpGuarantees.visibilityDelay()).plus(lookUpGuarantees.notFoundSpan()));
+                            since.plus(lookupGuarantees.visibilityDelay()).plus(lookupGuarantees.notFoundSpan()));
         }
 
         private OpenHint asOverdueHint() {
@@ -83,7 +83,7 @@ public record OutflowStatus(
         return openHint != null && !(state == OutflowState.REVERSED && openHint.reportedStatus() == Status.FAILED);
     }
 
-    /** Whether an unchecked report that contradicts our records has waited so long for a look-up's answer that operators must decide. */
+    /** Whether an unchecked report that contradicts our records has waited so long for a lookup's answer that operators must decide. */
     public boolean isOverdue() {
         return openHint != null && openHint.overdue() && hasContradictingHint();
     }
@@ -93,7 +93,7 @@ public record OutflowStatus(
         return state == OutflowState.CONFIRMED && overruled && proven == null && openHint == null;
     }
 
-    public boolean needsLookUp() {
+    public boolean needsLookup() {
         return hasContradictingHint() || proven == Status.PENDING;
     }
 
@@ -132,7 +132,7 @@ public record OutflowStatus(
 
     /**
      * The status after a settlement file's line about this dispute. If the provider has already proven the loss, the
-     * line may be a further chargeback, so a look-up is due.
+     * line may be a further chargeback, so a lookup is due.
      */
     public OutflowStatus afterChargebackLine(Instant now) {
         return state == OutflowState.CONFIRMED && proven != null && openHint == null
@@ -157,7 +157,7 @@ public record OutflowStatus(
             return this;
         }
         boolean operatorsDecisionStands = overruled && shown == proven;
-        // Example: a refund of 30.00 fails, and operators confirm that it was paid after all. A webhook, or the look-up
+        // Example: a refund of 30.00 fails, and operators confirm that it was paid after all. A webhook, or the lookup
         // that checks their decision, then shows a failure. That may be a second return or still the first, so the
         // 30.00 still count, and operators must decide again.
         if (operatorsDecisionStands && isConfirmedAgainstFailure() && openHint != null && !openHint.refutable()) {
@@ -169,7 +169,7 @@ public record OutflowStatus(
                         || openHint.reportedStatus() == Status.UNKNOWN
                         || (openHint.reportedStatus() == Status.PENDING && shown == Status.SUCCEEDED));
         // Operators dismissed the outflow before its first proof came. They may have seen the money come back since, so
-        // the outflow lowers the balance, and their dismissal becomes a hint of a failure that look-ups check.
+        // the outflow lowers the balance, and their dismissal becomes a hint of a failure that lookups check.
         if (overruled && state == OutflowState.REVERSED && proven == null && !failed) {
             return new OutflowStatus(
                     OutflowState.CONFIRMED, shown, false, new OpenHint(Status.FAILED, true, now, 0, false));
@@ -181,23 +181,23 @@ public record OutflowStatus(
                 hintMayBeNewer ? openHint : null);
     }
 
-    /** The status after a look-up that began after the newest hint, and found the outflow. */
+    /** The status after a lookup that began after the newest hint, and found the outflow. */
     public OutflowStatus afterFound(Status shown, boolean failureIsFinal, ProviderContract contract, Instant now) {
         if (shown == Status.UNKNOWN) {
-            return afterUnansweredLookUp(contract, now);
+            return afterUnansweredLookup(contract, now);
         }
         // The provider's API can lag behind the dashboard in which operators have seen the payout.
-        if (shown == Status.FAILED && awaitsCheckOfConfirmation() && mayLookUpShowOldData(contract, now)) {
+        if (shown == Status.FAILED && awaitsCheckOfConfirmation() && mayLookupShowOldData(contract, now)) {
             return this;
         }
-        // Example: the provider answers "failed", and a look-up then shows "succeeded". When the provider's visibility
-        // delay has passed, so that the look-up cannot be showing old data, we treat the money as paid, although the
+        // Example: the provider answers "failed", and a lookup then shows "succeeded". When the provider's visibility
+        // delay has passed, so that the lookup cannot be showing old data, we treat the money as paid, although the
         // provider has promised that its failures are final. If operators have confirmed the money already, the
-        // look-up only agrees with them. Its proof must replace the failure, or a second return would not be news.
+        // lookup only agrees with them. Its proof must replace the failure, or a second return would not be news.
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
             boolean mayBeStale = openHint == null
                     ? !isConfirmedAgainstFailure()
-                    : !awaitsCheckOfConfirmation() && mayLookUpShowOldData(contract, now);
+                    : !awaitsCheckOfConfirmation() && mayLookupShowOldData(contract, now);
             return mayBeStale
                     ? afterHint(shown, false, true, now)
                     : afterProof(shown, true, false, now).withOpenHint(null);
@@ -210,23 +210,23 @@ public record OutflowStatus(
                 || after.state == OutflowState.REVERSED) {
             return after.withOpenHint(null);
         }
-        OpenHint contradictedHint = remainingHint.afterContradictingLookUp(contract.lookup(), now);
+        OpenHint contradictedHint = remainingHint.afterContradictingLookup(contract.lookup(), now);
         return contradictedHint.refutable() && contradictedHint.isRefuted(contract.lookup(), now)
                 ? after.withOpenHint(null)
-                : after.withOpenHint(contradictedHint).afterUnansweredLookUp(contract, now);
+                : after.withOpenHint(contradictedHint).afterUnansweredLookup(contract, now);
     }
 
     /**
-     * The status after a look-up that did not find the outflow. That never refutes the provider's own webhook, because a look-up with the
+     * The status after a lookup that did not find the outflow. That never refutes the provider's own webhook, because a lookup with the
      * API key of a wrong account finds nothing either.
      *
      * @param refutable whether only operators or files have reported the outflow
      */
     public OutflowStatus afterNotFound(boolean refutable, ProviderContract contract, Instant now) {
         if (openHint == null || !refutable || proven != null) {
-            return afterUnansweredLookUp(contract, now);
+            return afterUnansweredLookup(contract, now);
         }
-        OpenHint contradictedHint = openHint.afterContradictingLookUp(contract.lookup(), now);
+        OpenHint contradictedHint = openHint.afterContradictingLookup(contract.lookup(), now);
         if (!contradictedHint.isRefuted(contract.lookup(), now)) {
             return withOpenHint(contradictedHint);
         }
@@ -237,7 +237,7 @@ public record OutflowStatus(
     }
 
     /**
-     * The status after a look-up has found an entry that is probably no refund, such as the released rest of a partial capture at Stripe.
+     * The status after a lookup has found an entry that is probably no refund, such as the released rest of a partial capture at Stripe.
      * The outflow is forgotten, unless a proof or two operators have confirmed it. Operators must review their confirmation if the outflow
      * has an open hint, or the entry is of another payment.
      */
@@ -254,14 +254,14 @@ public record OutflowStatus(
         return ofAnotherPayment ? withOpenHint(new OpenHint(Status.SUCCEEDED, true, now, 0, true)) : this;
     }
 
-    /** The status after a look-up that got no answer, or where the provider has no look-up. */
-    public OutflowStatus afterUnansweredLookUp(ProviderContract contract, Instant now) {
+    /** The status after a lookup that got no answer, or where the provider has no lookup. */
+    public OutflowStatus afterUnansweredLookup(ProviderContract contract, Instant now) {
         if (openHint == null || openHint.overdue()) {
             return this;
         }
         // Drop two kinds of hint that are nearly always just outdated. The first contradicts a final failure, and is
-        // from a person or a file, or the provider has no look-up. The second says "pending" after a success, and the
-        // provider has no look-up.
+        // from a person or a file, or the provider has no lookup. The second says "pending" after a success, and the
+        // provider has no lookup.
         boolean canLookUp = !contract.lookup().ways().isEmpty();
         boolean hasFailedForGood =
                 state == OutflowState.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
@@ -286,7 +286,7 @@ public record OutflowStatus(
         return withOpenHint(cannotChangeBalance ? null : openHint.asOverdueHint());
     }
 
-    /** A copy whose open hint is overdue at once, so that operators are asked to decide. A look-up can still settle the hint. */
+    /** A copy whose open hint is overdue at once, so that operators are asked to decide. A lookup can still settle the hint. */
     public OutflowStatus withOverdueHint() {
         return withOpenHint(openHint == null ? null : openHint.asOverdueHint());
     }
@@ -297,9 +297,9 @@ public record OutflowStatus(
     }
 
     /**
-     * The status after two operators have confirmed a refund. If they overrule a proven failure, a look-up must check their decision.
+     * The status after two operators have confirmed a refund. If they overrule a proven failure, a lookup must check their decision.
      *
-     * <p>For example, a refund of 30.00 fails, and operators then see it paid in the dashboard. If the look-up still shows the failure,
+     * <p>For example, a refund of 30.00 fails, and operators then see it paid in the dashboard. If the lookup still shows the failure,
      * the money may have come back a second time, so they are asked once more. Their answer to that question stands.
      */
     public OutflowStatus afterOperatorsConfirmRefund(ProviderContract contract, Instant now) {
@@ -313,7 +313,7 @@ public record OutflowStatus(
 
     /**
      * The status in the latest proof; null if there is no proof. Also null if the proof was of a failure, and a later hint has made the
-     * outflow lower the balance again, or contradicts that failure and is overdue, or if no look-up has answered the check of a
+     * outflow lower the balance again, or contradicts that failure and is overdue, or if no lookup has answered the check of a
      * confirmation in time. The next failure that the provider shows is then news.
      */
     private @Nullable Status currentProof() {
@@ -332,7 +332,7 @@ public record OutflowStatus(
         return isConfirmedAgainstFailure() && openHint != null && openHint.reportedStatus() == Status.UNKNOWN;
     }
 
-    private boolean mayLookUpShowOldData(ProviderContract contract, Instant now) {
+    private boolean mayLookupShowOldData(ProviderContract contract, Instant now) {
         return openHint != null
                 && now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
     }
@@ -352,22 +352,22 @@ public record OutflowStatus(
                 mayHaveFailed ? openHint : new OpenHint(Status.SUCCEEDED, true, now, 0, false));
     }
 
-    /** Forgets that the provider showed "pending", for when operators have seen an outcome that no look-up could confirm. */
+    /** Forgets that the provider showed "pending", for when operators have seen an outcome that no lookup could confirm. */
     public OutflowStatus withoutPendingProof() {
         return proven == Status.PENDING ? new OutflowStatus(state, null, overruled, openHint) : this;
     }
 
-    /** The delay until the next look-up: the age of the hint or outflow, within the contract's polling intervals. */
-    public Duration nextLookUpDelay(Instant countedAt, ProviderContract contract, Instant now) {
+    /** The delay until the next lookup: the age of the hint or outflow, within the contract's polling intervals. */
+    public Duration nextLookupDelay(Instant countedAt, ProviderContract contract, Instant now) {
         TimeLimits limits = contract.timeLimits();
         Duration age = Duration.between(openHint == null ? countedAt : openHint.since(), now);
-        LookupPromise lookUpGuarantees = contract.lookup();
-        Duration betweenContradictingLookUps =
-                openHint == null || openHint.denials() == 0 || openHint.denials() >= lookUpGuarantees.notFoundTimes()
+        LookupPromise lookupGuarantees = contract.lookup();
+        Duration betweenContradictingLookups =
+                openHint == null || openHint.denials() == 0 || openHint.denials() >= lookupGuarantees.notFoundTimes()
                         ? Duration.ZERO
-                        : lookUpGuarantees.notFoundSpan().dividedBy(lookUpGuarantees.notFoundTimes() - 1L);
+                        : lookupGuarantees.notFoundSpan().dividedBy(lookupGuarantees.notFoundTimes() - 1L);
         return Backoff.longer(
-                Backoff.longer(limits.polling().getFirst(), betweenContradictingLookUps),
+                Backoff.longer(limits.polling().getFirst(), betweenContradictingLookups),
                 Collections.min(List.of(age, limits.polling().getLast())));
     }
 

@@ -38,7 +38,7 @@ public final class PaymentBooks {
      * @param sent whether we have begun to send it to the provider
      * @param noSendExecuted whether the provider is known to have carried out none of our requests to pay it; false if we made none
      * @param lastUnansweredAt the start of our latest request to pay it that got no answer; null if there is no such request
-     * @param refused whether it was refused at acceptance, so that it was never owed
+     * @param rejected whether it was rejected at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
      * @param booking the provider's refund that we reported to its caller; null unless it has succeeded
      * @param closedAt null while it is open
@@ -53,7 +53,7 @@ public final class PaymentBooks {
             boolean sent,
             boolean noSendExecuted,
             @Nullable Instant lastUnansweredAt,
-            boolean refused,
+            boolean rejected,
             boolean endedUnpaid,
             @Nullable Booking booking,
             Instant createdAt,
@@ -76,11 +76,11 @@ public final class PaymentBooks {
         }
 
         /**
-         * Whether it has ended, and the provider has refused every send: in its reply, or later by failing the refund that it had taken.
+         * Whether it has ended, and the provider has rejected every send: in its response, or later by failing the refund that it had taken.
          *
          * @param own all of this refund's outflows, the reversed ones too
          */
-        boolean hasEndedRefusedByProvider(List<Outflow> own) {
+        boolean hasEndedRejectedByProvider(List<Outflow> own) {
             boolean haveAllFailed = own.stream()
                     .allMatch(outflow -> !outflow.lowersBalance()
                             && outflow.status().proven() == ReportedRefund.Status.FAILED
@@ -416,13 +416,13 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether we have begun a send that is open, has paid, or may have. False if the provider has refused all sends, their refunds have
+     * Whether we have begun a send that is open, has paid, or may have. False if the provider has rejected all sends, their refunds have
      * ended, and no report contradicts that. Needs all refunds loaded.
      */
     public boolean hasSendThatMayHavePaid() {
         return sentRefunds()
                 .anyMatch(refund -> readState != ReadState.NOT_NEEDED
-                        || !refund.hasEndedRefusedByProvider(outflows.stream()
+                        || !refund.hasEndedRejectedByProvider(outflows.stream()
                                 .filter(outflow -> Objects.equals(outflow.paysRefundId(), refund.id()))
                                 .toList()));
     }
@@ -470,7 +470,7 @@ public final class PaymentBooks {
 
     /**
      * Whether we treat the outflow as paid although the provider has not confirmed it, or an unchecked report contradicts it. False while
-     * an unchecked report is all that we know of it, because a webhook often overtakes the reply to our send.
+     * an unchecked report is all that we know of it, because a webhook often overtakes the response to our send.
      */
     private boolean isUnprovenOrContradicted(Outflow outflow) {
         OutflowStatus status = outflow.status();

@@ -6,11 +6,11 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a provider's refusals for its rate limit (HTTP 429) have lowered our rate. For example, our limit is 25 requests a second, and
- * the shop's checkout leaves us two. Each refusal takes half a request a second off the rate, so after 46 refusals it is two. Meanwhile the
- * rate doubles every 30 seconds, so it is back at 25 about two minutes after the last refusal.
+ * How far a provider's rejections for its rate limit (HTTP 429) have lowered our rate. For example, our limit is 25 requests a second, and
+ * the shop's checkout leaves us two. Each rejection takes half a request a second off the rate, so after 46 rejections it is two. Meanwhile the
+ * rate doubles every 30 seconds, so it is back at 25 about two minutes after the last rejection.
  *
- * <p>The two balance where about one request in twenty is refused. A smaller share of refusals, or a single one, hardly slows us down.
+ * <p>The two balance where about one request in twenty is rejected. A smaller share of rejections, or a single one, hardly slows us down.
  * The database stores only the time at which the rate is back at the limit. Immutable.
  *
  * @param left how long the rate needs to rise to the limit; zero if it is not lowered
@@ -21,12 +21,12 @@ public record Slowdown(Duration left) {
 
     private static final double DOUBLING_MICROS = 30e6;
 
-    // In requests a second. Requests beyond the provider's limit are all refused, so the excess shrinks by about two
+    // In requests a second. Requests beyond the provider's limit are all rejected, so the excess shrinks by about two
     // fifths each second. A larger step would overshoot, because some requests are already under way.
-    private static final double STEP_PER_REFUSAL = 0.5;
-    // At a low rate, one refusal takes at most this share of it.
+    private static final double STEP_PER_REJECTION = 0.5;
+    // At a low rate, one rejection takes at most this share of it.
     private static final double MAX_STEP_SHARE = 0.25;
-    // In requests a second. Bounds the time to recover from an hour in which every request was refused.
+    // In requests a second. Bounds the time to recover from an hour in which every request was rejected.
     private static final double MIN_RATE = 0.25;
 
     /** The slowdown at {@code now}, if the rate is back at the limit at {@code until}; null means that it was never lowered. */
@@ -44,11 +44,11 @@ public record Slowdown(Duration left) {
         return Math.max(limit * share(), Math.min(limit, MIN_RATE));
     }
 
-    /** The slowdown after that many more refusals, for a {@code limit} in requests a second. */
-    public Slowdown afterRefusals(int refusals, double limit) {
+    /** The slowdown after that many more rejections, for a {@code limit} in requests a second. */
+    public Slowdown afterRejections(int rejections, double limit) {
         double rate = rate(limit);
-        for (int n = 0; n < refusals; n++) {
-            rate -= Math.min(STEP_PER_REFUSAL, MAX_STEP_SHARE * rate);
+        for (int n = 0; n < rejections; n++) {
+            rate -= Math.min(STEP_PER_REJECTION, MAX_STEP_SHARE * rate);
         }
         double doublings = Math.log(limit / Math.max(rate, Math.min(limit, MIN_RATE))) / Math.log(2);
         return new Slowdown(Duration.of(Math.round(doublings * DOUBLING_MICROS), ChronoUnit.MICROS));

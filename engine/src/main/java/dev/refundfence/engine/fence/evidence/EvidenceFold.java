@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Combines all evidence about a running refund into one outcome. Pure. Replies, look-ups and webhooks arrive in any
+ * Combines all evidence about a running refund into one outcome. Pure. Responses, lookups and webhooks arrive in any
  * order, so observations are ranked by what they prove and not by when they were stored:
  *
  * <ol>
@@ -26,16 +26,16 @@ import java.util.stream.Stream;
  *       {@code Ambiguous}, for an operator to review
  *   <li>a success that no final failure has undone: money moved as requested
  *   <li>a mismatch: money moved, or will move, other than requested
- *   <li>an ambiguous reply to the current call; ambiguous replies to earlier calls are ignored
+ *   <li>an ambiguous response to the current call; ambiguous responses to earlier calls are ignored
  *   <li>a pending refund that is not known to have failed: it may still move money
  *   <li>a failure: our refund ended without moving money
  *   <li>the newest declined send: that request moves nothing
  *   <li>the outcome of the current call
  * </ol>
  *
- * <p>A <em>proof</em> is an observation that can decide a refund, such as the reply to our own call. Any other, such as most webhooks, is a
+ * <p>A <em>proof</em> is an observation that can decide a refund, such as the response to our own call. Any other, such as most webhooks, is a
  * <em>hint</em>, and never completes or fails a refund. But a hint that money moves turns declined, not-sent and not-found into
- * {@code Unknown}, so that the provider is asked next (a look-up). It does not weaken a proven failure, because a look-up would return that
+ * {@code Unknown}, so that the provider is asked next (a lookup). It does not weaken a proven failure, because a lookup would return that
  * same failure.
  */
 public final class EvidenceFold {
@@ -136,8 +136,8 @@ public final class EvidenceFold {
         // A decline with a review reason is temporary, and an operator may have had the refund sent again. If that new
         // send never reached the provider, ignore the old decline, so that the send is tried again.
         ProviderOutcome outcome = findProof(Declined.class)
-                .filter(refusal ->
-                        !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)
+                .filter(rejection ->
+                        !(current instanceof ProviderOutcome.NotSent) || ((Declined) rejection).reviewReason() == null)
                 .orElse(current);
         return !(outcome instanceof Unknown) && hints.stream().anyMatch(EvidenceFold::suggestsPayout)
                 ? new Unknown("unconfirmed_hint_against_" + outcome.word())

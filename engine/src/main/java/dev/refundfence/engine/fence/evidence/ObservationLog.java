@@ -10,7 +10,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -22,7 +22,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The append-only log of observations: what providers have reported about refunds, in replies, webhooks and settlement files. The
+ * The append-only log of observations: what providers have reported about refunds, in responses, webhooks and settlement files. The
  * application's database user cannot update or delete its rows, but only erase their text. All methods run in the caller's transaction.
  */
 public final class ObservationLog {
@@ -39,7 +39,7 @@ public final class ObservationLog {
      * Which refund an observation is about, as far as is known.
      *
      * @param jobId the id in {@code refund_jobs}; null if no refund matches yet
-     * @param attempt the number of the refund's attempt whose provider call got this reply; null if it is not a reply
+     * @param attempt the number of the refund's attempt whose provider call got this response; null if it is not a response
      * @param providerKey our idempotency key at the provider; null if unknown
      * @param providerRefundId the provider's id of the refund, stored if the outcome names none; null if unknown
      */
@@ -53,7 +53,7 @@ public final class ObservationLog {
      * Stores an observation and returns its id. It is marked as proof, which can decide a refund's outcome, if {@link Origin#isProof} and
      * it belongs to a known refund. A repeat fails with a duplicate key (MySQL error 1062).
      *
-     * @param origin its source must be a send, a look-up, an event or a settlement file
+     * @param origin its source must be a send, a lookup, an event or a settlement file
      * @param dedupKey the same for every repeat of this observation; unique per provider
      */
     public static long append(
@@ -62,9 +62,9 @@ public final class ObservationLog {
             String dedupKey,
             RefundReference about,
             ProviderOutcome outcome,
-            Reply reply) {
-        Money amount = reply.amount();
-        Declined declined = outcome instanceof Declined refusal ? refusal : null;
+            Response response) {
+        Money amount = response.amount();
+        Declined declined = outcome instanceof Declined rejection ? rejection : null;
 
         return sql.insertInto(PROVIDER_OBSERVATIONS)
                 .set(PROVIDER_OBSERVATIONS.PROVIDER, origin.provider())
@@ -78,14 +78,14 @@ public final class ObservationLog {
                         PROVIDER_OBSERVATIONS.PROVIDER_KEY,
                         Truncate.textOrNull(about.providerKey(), MAX_PROVIDER_KEY_LENGTH))
                 .set(PROVIDER_OBSERVATIONS.OUTCOME, OutcomeKind.of(outcome))
-                .set(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID, providerRefundIdToStore(about, outcome, reply))
+                .set(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID, providerRefundIdToStore(about, outcome, response))
                 .set(PROVIDER_OBSERVATIONS.DETAIL, OutcomeColumns.detail(outcome))
-                .set(PROVIDER_OBSERVATIONS.STATUS_WORD, Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH))
+                .set(PROVIDER_OBSERVATIONS.STATUS_WORD, Truncate.text(response.statusWord(), MAX_STATUS_WORD_LENGTH))
                 .set(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, amount == null ? null : amount.minor())
                 .set(PROVIDER_OBSERVATIONS.CURRENCY, amount == null ? null : amount.currency())
-                .set(PROVIDER_OBSERVATIONS.BANK_REFERENCE, reply.bankReference())
-                .set(PROVIDER_OBSERVATIONS.PAYLOAD, reply.payload())
-                .set(PROVIDER_OBSERVATIONS.REASON, reply.reason())
+                .set(PROVIDER_OBSERVATIONS.BANK_REFERENCE, response.bankReference())
+                .set(PROVIDER_OBSERVATIONS.PAYLOAD, response.payload())
+                .set(PROVIDER_OBSERVATIONS.REASON, response.reason())
                 .set(PROVIDER_OBSERVATIONS.REVIEW_REASON, OutcomeColumns.reviewReason(outcome))
                 .set(PROVIDER_OBSERVATIONS.REPLAYED, declined != null && declined.replayed())
                 .set(PROVIDER_OBSERVATIONS.RECEIVED_AT, DatabaseClock.NOW)
@@ -125,9 +125,9 @@ public final class ObservationLog {
     }
 
     private static @Nullable String providerRefundIdToStore(
-            RefundReference about, ProviderOutcome outcome, Reply reply) {
+            RefundReference about, ProviderOutcome outcome, Response response) {
         String named = outcome.namedRefundId();
-        String shown = about.providerRefundId() == null ? reply.providerRefundId() : about.providerRefundId();
+        String shown = about.providerRefundId() == null ? response.providerRefundId() : about.providerRefundId();
         return named == null ? Truncate.textOrNull(shown, MAX_REFUND_ID_LENGTH) : named;
     }
 }

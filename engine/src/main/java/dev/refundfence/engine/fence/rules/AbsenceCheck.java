@@ -8,12 +8,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides whether enough look-ups have found nothing to say that the provider has no such refund. A look-up is counted only if it began
+ * Decides whether enough lookups have found nothing to say that the provider has no such refund. A lookup is counted only if it began
  * late enough for the provider to show our latest request to pay the refund, so each resend restarts the count.
  */
 final class AbsenceCheck {
 
-    private final LookupPromise lookUpGuarantees;
+    private final LookupPromise lookupGuarantees;
     private final Instant visibleFrom;
     private final List<Instant> notFoundAt;
 
@@ -22,43 +22,43 @@ final class AbsenceCheck {
     }
 
     private AbsenceCheck(RefundFacts facts, ProviderContract contract, Instant countedFrom) {
-        this.lookUpGuarantees = contract.lookup();
+        this.lookupGuarantees = contract.lookup();
         this.visibleFrom = facts.sendsVisibleFrom(contract);
-        this.notFoundAt = facts.notFoundLookUpStartsAfter(visibleFrom).stream()
+        this.notFoundAt = facts.notFoundLookupStartsAfter(visibleFrom).stream()
                 .filter(begun -> !begun.isBefore(countedFrom))
                 .toList();
     }
 
-    /** Whether a refund that the provider had accepted is gone. Only the look-ups since the provider last showed it count. */
+    /** Whether a refund that the provider had accepted is gone. Only the lookups since the provider last showed it count. */
     static boolean hasVanished(RefundFacts facts, ProviderContract contract) {
-        List<RefundFacts.Call> sinceShown = facts.latestInconclusiveLookUps();
+        List<RefundFacts.Call> sinceShown = facts.latestInconclusiveLookups();
         return !sinceShown.isEmpty()
                 && new AbsenceCheck(facts, contract, sinceShown.getFirst().begunAt()).hasEnoughNotFounds();
     }
 
-    /** Whether as many look-ups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */
+    /** Whether as many lookups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */
     boolean isConfirmed() {
-        return lookUpGuarantees.findsWithoutId() && hasEnoughNotFounds();
+        return lookupGuarantees.findsWithoutId() && hasEnoughNotFounds();
     }
 
     private boolean hasEnoughNotFounds() {
-        return notFoundAt.size() >= lookUpGuarantees.notFoundTimes()
-                && timeSpannedByNotFounds().compareTo(lookUpGuarantees.notFoundSpan()) >= 0;
+        return notFoundAt.size() >= lookupGuarantees.notFoundTimes()
+                && timeSpannedByNotFounds().compareTo(lookupGuarantees.notFoundSpan()) >= 0;
     }
 
-    /** The wait until the provider must show our request, or longer, to spread the remaining look-ups over the required time span. */
-    Duration untilNextLookUp(Instant now) {
+    /** The wait until the provider must show our request, or longer, to spread the remaining lookups over the required time span. */
+    Duration untilNextLookup(Instant now) {
         Duration untilVisible = Duration.between(now, visibleFrom);
-        return Backoff.longer(Backoff.MIN_WAIT, Backoff.longer(untilVisible, gapBetweenLookUps()));
+        return Backoff.longer(Backoff.MIN_WAIT, Backoff.longer(untilVisible, gapBetweenLookups()));
     }
 
-    private Duration gapBetweenLookUps() {
+    private Duration gapBetweenLookups() {
         if (notFoundAt.isEmpty()) {
-            // No look-up is counted yet. The next one starts the required time span, so it need not wait.
+            // No lookup is counted yet. The next one starts the required time span, so it need not wait.
             return Duration.ZERO;
         }
-        int lookUpsStillNeeded = Math.max(1, lookUpGuarantees.notFoundTimes() - notFoundAt.size());
-        return lookUpGuarantees.notFoundSpan().minus(timeSpannedByNotFounds()).dividedBy(lookUpsStillNeeded);
+        int lookupsStillNeeded = Math.max(1, lookupGuarantees.notFoundTimes() - notFoundAt.size());
+        return lookupGuarantees.notFoundSpan().minus(timeSpannedByNotFounds()).dividedBy(lookupsStillNeeded);
     }
 
     private Duration timeSpannedByNotFounds() {

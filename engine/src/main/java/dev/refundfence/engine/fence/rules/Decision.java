@@ -50,7 +50,7 @@ public sealed interface Decision {
 
     record ManualReview(ReviewReason reason, Explanation why) implements Decision {}
 
-    /** Why a refund is rescheduled or reviewed, for operators. {@code providerRefundId}: from a pending reply, to be stored; else null. */
+    /** Why a refund is rescheduled or reviewed, for operators. {@code providerRefundId}: from a pending response, to be stored; else null. */
     record Explanation(String text, @Nullable String providerRefundId) {
 
         public static Explanation because(String text) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. A worker takes a <em>claim</em> for each call: a
- * <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of its outcome. All times are database time.
+ * <em>send</em>, which asks the provider to pay, or a <em>lookup</em> of its outcome. All times are database time.
  *
  * @param action what the current claim is for
  * @param firstSentAt when the first send under the present idempotency key began; null if none has
@@ -87,20 +87,20 @@ public record RefundFacts(
         return sends.map(Call::begunAt).max(Comparator.naturalOrder());
     }
 
-    /** The time from which a look-up shows every send that has arrived. */
+    /** The time from which a lookup shows every send that has arrived. */
     public Instant sendsVisibleFrom(ProviderContract contract) {
         return lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
     }
 
-    /** Whether the current claim is a look-up, although every send was declined or never arrived. */
-    public boolean isLookUpOfSurelyUnpaidRefund() {
+    /** Whether the current claim is a lookup, although every send was declined or never arrived. */
+    public boolean isLookupOfSurelyUnpaidRefund() {
         return action == NextAction.RECONCILE
                 && undeclinedSendsThatMayHaveArrived().isEmpty();
     }
 
-    /** Whether the current claim's look-up was not made, because the provider offers none for this payment. */
-    boolean isLookUpUnsupported() {
-        return isLatestCallStoppedBy(StopReason.NO_LOOK_UP);
+    /** Whether the current claim's lookup was not made, because the provider offers none for this payment. */
+    boolean isLookupUnsupported() {
+        return isLatestCallStoppedBy(StopReason.NO_LOOKUP);
     }
 
     boolean isLatestCallStoppedBy(StopReason reason) {
@@ -108,10 +108,10 @@ public record RefundFacts(
     }
 
     /**
-     * Whether a send got no answer, and no look-up has begun since the latest time at which it can have arrived.
+     * Whether a send got no answer, and no lookup has begun since the latest time at which it can have arrived.
      * {@code arrivesBy} computes that time from the send's start.
      */
-    public boolean needsLookUpAfterUnansweredSend(UnaryOperator<Instant> arrivesBy) {
+    public boolean needsLookupAfterUnansweredSend(UnaryOperator<Instant> arrivesBy) {
         return lastUnansweredSendAt()
                 .map(arrivesBy)
                 .filter(arrived -> calls.stream()
@@ -121,17 +121,17 @@ public record RefundFacts(
                 .isPresent();
     }
 
-    /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
+    /** Whether the current claim is a lookup that began after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty()
-                && calls.getLast().isLookUpWithOutcome(OutcomeKind.FAILED)
+                && calls.getLast().isLookupWithOutcome(OutcomeKind.FAILED)
                 && calls.getLast().begunAt().isAfter(time);
     }
 
-    /** The start times of the look-ups that began after {@code time} and found nothing, oldest first. */
-    List<Instant> notFoundLookUpStartsAfter(Instant time) {
+    /** The start times of the lookups that began after {@code time} and found nothing, oldest first. */
+    List<Instant> notFoundLookupStartsAfter(Instant time) {
         return calls.stream()
-                .filter(call -> call.isLookUpWithOutcome(OutcomeKind.NOT_FOUND))
+                .filter(call -> call.isLookupWithOutcome(OutcomeKind.NOT_FOUND))
                 .map(Call::begunAt)
                 .filter(time::isBefore)
                 .sorted()
@@ -151,7 +151,7 @@ public record RefundFacts(
     }
 
     public boolean isLatestCallNotFound() {
-        return !calls.isEmpty() && calls.getLast().isLookUpWithOutcome(OutcomeKind.NOT_FOUND);
+        return !calls.isEmpty() && calls.getLast().isLookupWithOutcome(OutcomeKind.NOT_FOUND);
     }
 
     public boolean hasDeclinedSend() {
@@ -176,23 +176,23 @@ public record RefundFacts(
     }
 
     /**
-     * Whether a send may have moved money. A declined send counts too if the provider stores refusals under the idempotency key. See the
-     * guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
+     * Whether a send may have moved money. A declined send counts too if the provider stores rejections under the idempotency key. See the
+     * guards every-send-was-rejected and stored-rejection-is-final in docs/reference/fencing-guards.md.
      */
     public boolean maySendHaveMovedMoney(ProviderContract contract) {
-        return !(contract.key().resend().storesRefusals()
+        return !(contract.key().resend().storesRejections()
                         ? sendsThatMayHaveArrived()
                         : undeclinedSendsThatMayHaveArrived())
                 .isEmpty();
     }
 
     /**
-     * Whether a reported success may be outdated: the provider may have replayed its stored reply to an earlier send,
+     * Whether a reported success may be outdated: the provider may have replayed its stored response to an earlier send,
      * although the refund has failed since.
      */
     public boolean maySuccessBeReplayed() {
         return undeclinedSendsThatMayHaveArrived().size() > 1
-                && !calls.getLast().isLookUpWithOutcome(OutcomeKind.SUCCEEDED);
+                && !calls.getLast().isLookupWithOutcome(OutcomeKind.SUCCEEDED);
     }
 
     /** Whether a send at {@code now} could pay twice, because the provider may have forgotten our idempotency key by its arrival. */
@@ -202,8 +202,8 @@ public record RefundFacts(
                 && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
     }
 
-    /** The latest consecutive look-ups that returned no refund, oldest first. */
-    public List<Call> latestInconclusiveLookUps() {
+    /** The latest consecutive lookups that returned no refund, oldest first. */
+    public List<Call> latestInconclusiveLookups() {
         return latestCallsWhile(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
     }
 
@@ -222,8 +222,8 @@ public record RefundFacts(
 
     /**
      * Since when the refund's outcome is unknown: normally {@link #timeLimitsStart}. If no recorded send can have
-     * paid, it is the start of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
-     * when a worker dies. If a look-up then times out, the time limit starts now, not three days ago.
+     * paid, it is the start of the latest series of unanswered lookups. For example, a refund has waited three days for a dispute to end
+     * when a worker dies. If a lookup then times out, the time limit starts now, not three days ago.
      */
     Optional<Instant> outcomeUnknownSince() {
         return !sendsThatMayHaveArrived().isEmpty()
@@ -280,7 +280,7 @@ public record RefundFacts(
             return outcome == OutcomeKind.DECLINED;
         }
 
-        private boolean isLookUpWithOutcome(OutcomeKind wanted) {
+        private boolean isLookupWithOutcome(OutcomeKind wanted) {
             return kind == NextAction.RECONCILE && outcome == wanted;
         }
 

@@ -27,7 +27,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to an open refund after a provider call: a <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of
+ * Decides what happens to an open refund after a provider call: a <em>send</em>, which asks the provider to pay, or a <em>lookup</em> of
  * its outcome. A worker takes a <em>claim</em> on the refund for each call. <em>The key</em> is our idempotency key at the provider. This
  * is a pure function that runs under the row lock, in the transaction that writes its decision. What it cannot decide goes to manual
  * review, never to {@code fail} or another send.
@@ -68,12 +68,12 @@ public final class RefundPolicy {
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
         RefundPolicy policy = new RefundPolicy(facts, contract, now);
         Decision decision = policy.decideOnOutcome(outcome);
-        return decision instanceof ManualReview review ? policy.postponeReviewForLastLookUp(review) : decision;
+        return decision instanceof ManualReview review ? policy.postponeReviewForLastLookup(review) : decision;
     }
 
     /**
-     * The decision for a refund about which a hint has arrived during the call. For example, the webhook "succeeded" overtakes the reply
-     * "pending". That reply is no answer to the webhook, so a look-up follows after {@code wait}, in place of the next poll or a review.
+     * The decision for a refund about which a hint has arrived during the call. For example, the webhook "succeeded" overtakes the response
+     * "pending". That response is no answer to the webhook, so a lookup follows after {@code wait}, in place of the next poll or a review.
      */
     public static Decision lookUpInsteadOfResting(Decision decision, Duration wait) {
         return switch (decision) {
@@ -98,7 +98,7 @@ public final class RefundPolicy {
             case NotSent notSent -> onNotSent(notSent);
             case Unknown unknown -> onUnknown(unknown);
             case NotFound notFound -> onNotFound(notFound);
-            // The look-up cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
+            // The lookup cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
             case Ambiguous ambiguous ->
                 review(ReviewReason.OUTCOME_UNKNOWN, "the lookup found " + ambiguous.candidates());
             // Money moved or will move, but not as requested: an operator must decide what to record.
@@ -122,7 +122,7 @@ public final class RefundPolicy {
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());
         // A refund goes to review if it is pending for too long, but not while it waits for a top-up of the merchant's
-        // balance, because operators are already shown those refunds. Nor does it while look-ups are confirming
+        // balance, because operators are already shown those refunds. Nor does it while lookups are confirming
         // that it has vanished.
         if (!pending.awaitsFunds()
                 && !facts.isLatestCallNotFound()
@@ -135,18 +135,18 @@ public final class RefundPolicy {
     }
 
     /**
-     * A look-up that got no answer is repeated before the next poll, at doubling intervals. For example, a webhook says "succeeded", and
-     * the look-up that is to confirm it gets HTTP 503. The next poll may be a day away.
+     * A lookup that got no answer is repeated before the next poll, at doubling intervals. For example, a webhook says "succeeded", and
+     * the lookup that is to confirm it gets HTTP 503. The next poll may be a day away.
      */
     private Duration soonerIfUnanswered(Duration poll) {
-        List<RefundFacts.Call> unanswered = facts.latestInconclusiveLookUps();
+        List<RefundFacts.Call> unanswered = facts.latestInconclusiveLookups();
         if (unanswered.isEmpty() || contract.lookup().ways().isEmpty()) {
             return poll;
         }
         return Backoff.shorter(
                 poll,
                 Backoff.longer(
-                        lookUpBackoff(), Duration.between(unanswered.getFirst().claimedAt(), now)));
+                        lookupBackoff(), Duration.between(unanswered.getFirst().claimedAt(), now)));
     }
 
     private Decision onFailed(Failed failed) {
@@ -162,7 +162,7 @@ public final class RefundPolicy {
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        return lookUpAfter(Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text);
+        return lookUpAfter(Backoff.longer(timeLeftForSendToArrive(), lookupBackoff()), text);
     }
 
     private Decision onFinalFailure(Failed failed) {
@@ -176,9 +176,9 @@ public final class RefundPolicy {
         // somebody made by hand under our key, and our own request may still be carried out.
         if (!facts.hasAcceptedSend() && !timeLeftForSendToArrive().isNegative()) {
             return lookUpAfter(
-                    Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text + ", but a send may still arrive");
+                    Backoff.longer(timeLeftForSendToArrive(), lookupBackoff()), text + ", but a send may still arrive");
         }
-        return onRefusalThatMayPass(reason, text);
+        return onRejectionThatMayPass(reason, text);
     }
 
     /**
@@ -186,7 +186,7 @@ public final class RefundPolicy {
      * webhook has not come yet. The checks before the next send find that dispute, and hold the refund. If they find none and the provider
      * declines again, an operator must look.
      */
-    private Decision onRefusalThatMayPass(ReviewReason reason, String text) {
+    private Decision onRejectionThatMayPass(ReviewReason reason, String text) {
         return reason == ReviewReason.PAYMENT_DISPUTED && facts.isFirstSendTheLatest()
                 ? new Reschedule(
                         NextAction.SEND,
@@ -196,28 +196,29 @@ public final class RefundPolicy {
     }
 
     /**
-     * Decides after a refusal that has certainly paid nothing. For example, Adyen shows no payments, and refuses 80.00 because their
+     * Decides after a rejection that has certainly paid nothing. For example, Adyen shows no payments, and rejects 80.00 because their
      * capture is not through. Only another send can tell when it is: after an hour, and then at doubling intervals of up to a day.
      */
-    private Decision waitForCaptureOrReview(ReviewReason reason, String refusal) {
+    private Decision waitForCaptureOrReview(ReviewReason reason, String rejection) {
         Instant since = facts.firstSentUnderAnyKeyAt();
         if (reason != ReviewReason.NOT_CAPTURED
                 || since == null
                 || hasExpired(MAX_WAIT_FOR_CAPTURE, Optional.of(since))) {
-            return review(reason, refusal + "; our request paid nothing");
+            return review(reason, rejection + "; our request paid nothing");
         }
         Duration pause =
                 Backoff.longer(Duration.ofHours(1), Backoff.shorter(Duration.between(since, now), Duration.ofDays(1)));
         return new Reschedule(
-                NextAction.SEND, pause, Explanation.because(refusal + "; the payment is not captured yet"));
+                NextAction.SEND, pause, Explanation.because(rejection + "; the payment is not captured yet"));
     }
 
     private Decision onDeclined(Declined declined) {
-        // A refusal is about one send. It ends the whole refund only if no other send can have paid, or if the provider
-        // stores its first reply to a key, even a refusal: had an earlier send paid, it would have replayed that
+        // A rejection is about one send. It ends the whole refund only if no other send can have paid, or if the
+        // provider
+        // stores its first response to a key, even a rejection: had an earlier send paid, it would have replayed that
         // success.
         String text = "declined (" + declined.code() + ")";
-        if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
+        if (contract.key().resend().storesRejections() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
         }
         if (!facts.everySendWasDeclined()) {
@@ -230,9 +231,10 @@ public final class RefundPolicy {
         if (reason == null) {
             return new Fail(declined.code());
         }
-        // The provider replayed its old refusal without evaluating the request, and the cause may have ended since. The
+        // The provider replayed its old rejection without evaluating the request, and the cause may have ended since.
+        // The
         // next claim replaces the key (KeyRenewal). This applies only to a resend: the first send under a key cannot
-        // get a replayed reply, and must not start an endless series of new keys.
+        // get a replayed response, and must not start an endless series of new keys.
         if (declined.replayed()
                 && facts.sendsThatMayHaveArrived().size() > 1
                 && facts.action() == NextAction.SEND
@@ -240,15 +242,16 @@ public final class RefundPolicy {
             return new Reschedule(
                     NextAction.SEND,
                     Backoff.delayAfterTries(facts.sendsThatMayHaveArrived().size() - 1),
-                    Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
+                    Explanation.because(
+                            text + "; that is the provider's stored response, so it is sent under a new key"));
         }
-        return onRefusalThatMayPass(reason, text);
+        return onRejectionThatMayPass(reason, text);
     }
 
     /**
-     * Whether a resend under the same key may settle a send that got no answer, although another send was refused. For example, Stripe
-     * refuses 45.00 for a low balance, and the reply to the send after the top-up is lost. The resend gets the stored reply, or makes the
-     * one refund. Two refusals in a row show that the provider stores none, so a third send would settle nothing.
+     * Whether a resend under the same key may settle a send that got no answer, although another send was rejected. For example, Stripe
+     * rejects 45.00 for a low balance, and the response to the send after the top-up is lost. The resend gets the stored response, or makes the
+     * one refund. Two rejections in a row show that the provider stores none, so a third send would settle nothing.
      */
     private boolean mayResendToLearnOutcome(Declined declined) {
         return declined.reviewReason() != null
@@ -258,15 +261,15 @@ public final class RefundPolicy {
                 && facts.declinedSendsInARow() < 2;
     }
 
-    private Decision onDeclinedButMayBePaid(String refusal) {
-        String text = refusal + ", but another send may have been carried out";
-        // Look-ups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
+    private Decision onDeclinedButMayBePaid(String rejection) {
+        String text = rejection + ", but another send may have been carried out";
+        // Lookups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
         if (absenceCheck.isConfirmed() || isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
         Duration wait = switch (facts.action()) {
             case SEND -> contract.lookup().visibilityDelay();
-            case RECONCILE -> Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff());
+            case RECONCILE -> Backoff.longer(absenceCheck.untilNextLookup(now), lookupBackoff());
         };
         return lookUpAfter(wait, text);
     }
@@ -281,7 +284,7 @@ public final class RefundPolicy {
             return new Fail(notSent.reason().word());
         }
         return switch (consequence.effect()) {
-            case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
+            case LOOKUP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retryOrReview(notSent, why);
             case REVIEW -> new ManualReview(consequence.review(), why);
             case REVIEW_UNLESS_SENT ->
@@ -339,7 +342,7 @@ public final class RefundPolicy {
     private boolean followsSettledReport(StopReason reason) {
         return reason == StopReason.REFUNDS_UNEXPLAINED
                 && facts.unsentCallsOfCurrentWait().stream()
-                        .anyMatch(call -> call.stopReason() == StopReason.OTHER_MONEY_UNCONFIRMED);
+                        .anyMatch(call -> call.stopReason() == StopReason.EXTERNAL_MONEY_UNCONFIRMED);
     }
 
     /** For the backoff after a mishap of ours. Forty reads that found a debit still on its way are not forty failures. */
@@ -383,57 +386,57 @@ public final class RefundPolicy {
         // Retry a resend only while resending is still allowed. If the key expired during the outage, look up instead.
         boolean maySend = facts.sendsThatMayHaveArrived().isEmpty()
                 || isResendAllowedNow()
-                || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
+                || (facts.everySendWasDeclined() && !contract.key().resend().storesRejections());
         // While a resend keeps being stopped, the unanswered send may arrive after all. Look it up once it no longer
         // can.
-        Duration untilLookUp = untilLastLookUp();
-        return maySend && (untilLookUp == null || untilLookUp.isPositive()) ? facts.action() : NextAction.RECONCILE;
+        Duration untilLookup = untilLastLookup();
+        return maySend && (untilLookup == null || untilLookup.isPositive()) ? facts.action() : NextAction.RECONCILE;
     }
 
     private Decision onUnknown(Unknown unknown) {
         return switch (facts.action()) {
-            // A look-up before the visibility delay finds nothing even if the money moved.
+            // A lookup before the visibility delay finds nothing even if the money moved.
             case SEND -> lookUpAfter(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
-            case RECONCILE -> onInconclusiveLookUp("the look-up was inconclusive: " + unknown.why());
+            case RECONCILE -> onInconclusiveLookup("the lookup was inconclusive: " + unknown.why());
         };
     }
 
-    private Decision onInconclusiveLookUp(String text) {
+    private Decision onInconclusiveLookup(String text) {
         if (!contract.lookup().findsWithoutId()
                 && facts.sendsThatMayHaveArrived().isEmpty()) {
-            // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
+            // No send can have reached the provider, and it has no lookup that could confirm that, so send now.
             return onNoSendReachedProvider();
         }
-        if (isOnlyAReportAgainstRefusal()) {
-            return lookUpAfter(Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff()), text);
+        if (isOnlyAReportAgainstRejection()) {
+            return lookUpAfter(Backoff.longer(absenceCheck.untilNextLookup(now), lookupBackoff()), text);
         }
         if (facts.hasDeclinedSend()) {
-            // The provider declined an earlier send, so the refund counts as declined until a look-up finds it.
+            // The provider declined an earlier send, so the refund counts as declined until a lookup finds it.
             return onDeclinedButMayBePaid(text);
         }
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        if (facts.isLookUpUnsupported() && !facts.sendsThatMayHaveArrived().isEmpty()) {
-            // The provider does not support the look-up, so only a resend can reveal the outcome, while it remembers
+        if (facts.isLookupUnsupported() && !facts.sendsThatMayHaveArrived().isEmpty()) {
+            // The provider does not support the lookup, so only a resend can reveal the outcome, while it remembers
             // the key.
             return isResendAllowedNow() && resendOrReview(text) instanceof Reschedule again
                     ? again
                     : review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        // If a look-up needs the provider's refund id, resend under the same key instead: that gets the provider's
-        // stored reply, or pays the refund if the earlier send never arrived.
+        // If a lookup needs the provider's refund id, resend under the same key instead: that gets the provider's
+        // stored response, or pays the refund if the earlier send never arrived.
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
                 ? resendOrReview(text)
-                : lookUpAfter(lookUpBackoff(), text);
+                : lookUpAfter(lookupBackoff(), text);
     }
 
     /**
-     * Whether the refund waits for the check of a report. For example, Stripe has refused our only send, and a settlement file says that it
-     * was paid. Once look-ups have refuted that line, the refusal counts again, so the refund must not reach a review of its own before.
+     * Whether the refund waits for the check of a report. For example, Stripe has rejected our only send, and a settlement file says that it
+     * was paid. Once lookups have refuted that line, the rejection counts again, so the refund must not reach a review of its own before.
      */
-    private boolean isOnlyAReportAgainstRefusal() {
-        Optional<Instant> since = facts.latestInconclusiveLookUps().stream()
+    private boolean isOnlyAReportAgainstRejection() {
+        Optional<Instant> since = facts.latestInconclusiveLookups().stream()
                 .map(RefundFacts.Call::claimedAt)
                 .findFirst();
         return facts.everySendWasDeclined()
@@ -449,7 +452,7 @@ public final class RefundPolicy {
         }
         if (!contract.lookup().findsWithoutId()) {
             // This provider finds a refund only by its own refund id, so "not found" proves nothing.
-            return onInconclusiveLookUp(text);
+            return onInconclusiveLookup(text);
         }
         if (facts.hasDeclinedSend()) {
             return onDeclinedButMayBePaid("declined");
@@ -457,9 +460,9 @@ public final class RefundPolicy {
         if (!absenceCheck.isConfirmed()) {
             // The refund may not be visible yet, and a resend now could pay twice.
             return lookUpAfter(
-                    absenceCheck.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
+                    absenceCheck.untilNextLookup(now), text + "; too early or too few lookups to mean anything");
         }
-        // Enough look-ups have found nothing, but a resend is safe only while the provider still remembers the key.
+        // Enough lookups have found nothing, but a resend is safe only while the provider still remembers the key.
         return isResendAllowedNow()
                 ? resendOrReview(text)
                 : review(ReviewReason.OUTCOME_UNKNOWN, text + NO_SAFE_RESEND);
@@ -467,25 +470,25 @@ public final class RefundPolicy {
 
     /**
      * Puts a review off until an unanswered send can no longer arrive, and has been looked up once more. Operators could not end the refund
-     * any earlier, and that look-up completes the refund if the send has arrived after all.
+     * any earlier, and that lookup completes the refund if the send has arrived after all.
      */
-    private Decision postponeReviewForLastLookUp(ManualReview review) {
-        Duration wait = untilLastLookUp();
-        // One try is enough, so that a look-up which is stopped again and again cannot put the review off for ever.
-        boolean hasTriedLastLookUp = facts.action() == NextAction.RECONCILE
+    private Decision postponeReviewForLastLookup(ManualReview review) {
+        Duration wait = untilLastLookup();
+        // One try is enough, so that a lookup which is stopped again and again cannot put the review off for ever.
+        boolean hasTriedLastLookup = facts.action() == NextAction.RECONCILE
                 && wait != null
                 && !facts.calls().getLast().claimedAt().isBefore(now.plus(wait));
-        return wait == null || hasTriedLastLookUp || facts.isLookUpUnsupported()
+        return wait == null || hasTriedLastLookup || facts.isLookupUnsupported()
                 ? review
                 : lookUpAfter(
                         Backoff.longer(Backoff.MIN_WAIT, wait),
                         review.why().text() + "; a send got no answer, so it is looked up once more");
     }
 
-    /** The time until an unanswered send can no longer arrive, when a last look-up is due; null if none is needed or possible. */
-    private @Nullable Duration untilLastLookUp() {
+    /** The time until an unanswered send can no longer arrive, when a last lookup is due; null if none is needed or possible. */
+    private @Nullable Duration untilLastLookup() {
         boolean isNeeded =
-                contract.lookup().findsWithoutId() && facts.needsLookUpAfterUnansweredSend(this::latestArrivalOfSend);
+                contract.lookup().findsWithoutId() && facts.needsLookupAfterUnansweredSend(this::latestArrivalOfSend);
         return isNeeded
                 ? Duration.between(
                         now, latestArrivalOfSend(facts.lastUnansweredSendAt().orElseThrow()))
@@ -508,7 +511,7 @@ public final class RefundPolicy {
 
     /** For a send that is confirmed absent or cannot be looked up: a resend under the same key, or a review if it is too late for one. */
     private Decision resendOrReview(String text) {
-        // Resends and look-ups could alternate for ever, so the first resend after the time limit for unknown outcomes
+        // Resends and lookups could alternate for ever, so the first resend after the time limit for unknown outcomes
         // is the last.
         boolean wasLastResend = facts.lastSendBegunAt()
                 .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.timeLimitsStart(), begun))
@@ -516,7 +519,8 @@ public final class RefundPolicy {
         if (wasLastResend) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
         }
-        // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same reply.
+        // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same
+        // response.
         Duration wait = facts.undeclinedSendsThatMayHaveArrived().size() == 1
                 ? Backoff.MIN_WAIT
                 : Backoff.equalToElapsed(sinceFirstUndeclinedSend());
@@ -531,7 +535,7 @@ public final class RefundPolicy {
         return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
     }
 
-    /** Leaves out the time between a refusal and the next send, such as the wait for a top-up. */
+    /** Leaves out the time between a rejection and the next send, such as the wait for a top-up. */
     private Duration sinceFirstUndeclinedSend() {
         Instant start = facts.timeLimitsStart().orElse(now);
         return Backoff.shorter(sinceFirstSend(), Duration.between(start, now));
@@ -577,8 +581,8 @@ public final class RefundPolicy {
         return since.filter(start -> !at.isBefore(start.plus(limit))).isPresent();
     }
 
-    private Duration lookUpBackoff() {
-        return Backoff.delayAfterTries(facts.latestInconclusiveLookUps().size());
+    private Duration lookupBackoff() {
+        return Backoff.delayAfterTries(facts.latestInconclusiveLookups().size());
     }
 
     private static Decision lookUpAfter(Duration wait, String text) {

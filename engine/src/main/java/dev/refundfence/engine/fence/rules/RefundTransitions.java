@@ -30,7 +30,7 @@ public final class RefundTransitions {
 
     private static final List<Row> ROWS = List.of(
             new Row(null, TransitionCause.ACCEPTED, READY, "refund.accepted"),
-            new Row(null, TransitionCause.REFUSED, FAILED, "refund.failed"),
+            new Row(null, TransitionCause.REJECTED, FAILED, "refund.failed"),
             new Row(null, TransitionCause.CANCELLED, CANCELLED, "refund.cancelled"),
             new Row(null, TransitionCause.DECLARED, SUCCEEDED, null),
             new Row(READY, TransitionCause.CLAIMED, RUNNING, null),
@@ -71,7 +71,7 @@ public final class RefundTransitions {
 
     private record StateAndCause(@Nullable RefundState from, TransitionCause cause) {}
 
-    // The collector refuses two rows for the same state and cause.
+    // The collector rejects two rows for the same state and cause.
     private static final Map<StateAndCause, Row> TABLE = ROWS.stream()
             .collect(Collectors.toUnmodifiableMap(row -> new StateAndCause(row.from(), row.cause()), row -> row));
 

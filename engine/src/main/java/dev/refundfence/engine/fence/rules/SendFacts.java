@@ -22,11 +22,11 @@ public record SendFacts(
         PayoutFacts payout) {
 
     /**
-     * A worker's exclusive, time-limited right to make one provider call for the refund: a send, or a look-up of its outcome.
+     * A worker's exclusive, time-limited right to make one provider call for the refund: a send, or a lookup of its outcome.
      *
      * @param beginBy the latest time at which the call's first HTTP request may begin
      * @param hasUnreadEvidence whether the provider has reported something about the refund that we have not evaluated yet. If this claim
-     *     is for a look-up, only reports that need no confirmation are considered
+     *     is for a lookup, only reports that need no confirmation are considered
      */
     public record Claim(
             NextAction kind, Instant claimedAt, Instant beginBy, Instant leaseUntil, boolean hasUnreadEvidence) {}

@@ -6,12 +6,12 @@ import static dev.refundfence.provider.StopReason.DECISION_UNAPPROVED;
 import static dev.refundfence.provider.StopReason.DISPUTED;
 import static dev.refundfence.provider.StopReason.DISPUTE_LOST;
 import static dev.refundfence.provider.StopReason.EXCEEDS_REFUNDABLE;
+import static dev.refundfence.provider.StopReason.EXTERNAL_MONEY_UNCONFIRMED;
 import static dev.refundfence.provider.StopReason.LOOK_UP_FIRST;
 import static dev.refundfence.provider.StopReason.NOT_APPROVED;
 import static dev.refundfence.provider.StopReason.NOT_CAPTURED;
-import static dev.refundfence.provider.StopReason.OTHER_MONEY_UNCONFIRMED;
 import static dev.refundfence.provider.StopReason.PAUSED;
-import static dev.refundfence.provider.StopReason.PAYMENT_CURRENCY_DIFFERS;
+import static dev.refundfence.provider.StopReason.PAYMENT_CURRENCY_MISMATCH;
 import static dev.refundfence.provider.StopReason.PAYMENT_UNSUPPORTED;
 import static dev.refundfence.provider.StopReason.POSSIBLE_DUPLICATE;
 import static dev.refundfence.provider.StopReason.REFUNDS_UNEXPLAINED;
@@ -23,13 +23,13 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.engine.types.BeginCallResult.Rejected;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Described;
-import dev.refundfence.provider.PaymentRead.NoAnswer;
+import dev.refundfence.provider.PaymentRead.NoResponse;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReviewReason;
@@ -68,7 +68,7 @@ public final class SendRules {
         onSend(PAUSED,                    SendRules::pauseNote),
 
         // Two findings of the payment's read come early, because they make the checks of our own records pointless.
-        onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::currencyDiffersNote),
+        onRead(PAYMENT_CURRENCY_MISMATCH,  SendRules::currencyDiffersNote),
         onRead(LOOK_UP_FIRST,             SendRules::listsThisRefund,         "the provider already lists a refund with this key"),
 
         // Our own records.
@@ -77,9 +77,9 @@ public final class SendRules {
         onSend(DECISION_UNAPPROVED,       SendRules::hasWaitingProposal,      "an operator's decision about it was not approved"),
         onPayout(DISPUTED,                SendRules::isDisputed,              "the payment is disputed"),
         onPayout(NOT_CAPTURED,            SendRules::isReportedUncollected,   "the provider says that the payment was not collected"),
-        onPayout(OTHER_MONEY_UNCONFIRMED, SendRules::unconfirmedOutflowNote),
-        onPayout(OTHER_MONEY_UNCONFIRMED, SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
-        onPayout(OTHER_MONEY_UNCONFIRMED, PayoutFacts::mayOtherRefundBeUnderWay, "another refund of the payment may be under way"),
+        onPayout(EXTERNAL_MONEY_UNCONFIRMED, SendRules::unconfirmedOutflowNote),
+        onPayout(EXTERNAL_MONEY_UNCONFIRMED, SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
+        onPayout(EXTERNAL_MONEY_UNCONFIRMED, PayoutFacts::mayOtherRefundBeUnderWay, "another refund of the payment may be under way"),
         onPayout(EXCEEDS_REFUNDABLE,      SendRules::exceedsRefundableNote),
         onPayout(POSSIBLE_DUPLICATE,      SendRules::possibleDuplicateNote),
         onSend(LOOK_UP_FIRST,             SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
@@ -104,18 +104,18 @@ public final class SendRules {
      */
     public static Consequence consequence(StopReason reason) {
         return switch (reason) {
-            case LOOK_UP_FIRST, NO_LOOK_UP -> Effect.LOOK_UP.then(ReviewReason.FIX_AND_RESEND);
+            case LOOK_UP_FIRST, NO_LOOKUP -> Effect.LOOKUP.then(ReviewReason.FIX_AND_RESEND);
 
             case UNREACHABLE,
                     ASKED_TO_WAIT,
-                    CREDENTIALS_REFUSED,
+                    CREDENTIALS_REJECTED,
                     STALLED,
                     WRONG_ACCOUNT,
                     PAUSED,
                     NOT_APPROVED,
                     REQUEST_INVALID -> Effect.RETRY.then(ReviewReason.FIX_AND_RESEND);
             case DISPUTED -> Effect.RETRY.then(ReviewReason.PAYMENT_DISPUTED);
-            case OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED -> Effect.RETRY.then(ReviewReason.POSSIBLE_DUPLICATE);
+            case EXTERNAL_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED -> Effect.RETRY.then(ReviewReason.POSSIBLE_DUPLICATE);
 
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case SELLER_DISCONNECTED -> Effect.WAIT.then(ReviewReason.SELLER_DISCONNECTED);
@@ -129,7 +129,7 @@ public final class SendRules {
             case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_SENT.then(ReviewReason.EXCEEDS_REFUNDABLE);
 
             case DISPUTE_LOST -> Effect.FAIL.then(ReviewReason.PAYMENT_DISPUTED);
-            case PAYMENT_CURRENCY_DIFFERS -> Effect.FAIL.then(ReviewReason.AMOUNT_MISMATCH);
+            case PAYMENT_CURRENCY_MISMATCH -> Effect.FAIL.then(ReviewReason.AMOUNT_MISMATCH);
         };
     }
 
@@ -137,8 +137,8 @@ public final class SendRules {
     public record Consequence(Effect effect, ReviewReason review) {}
 
     public enum Effect {
-        /** Treat the outcome as unknown, so that a look-up comes next. */
-        LOOK_UP,
+        /** Treat the outcome as unknown, so that a lookup comes next. */
+        LOOKUP,
         /** Try again with backoff, until the provider's time limit for unknown outcomes: one day at the shipped providers. */
         RETRY,
         /** Wait longer: 25 days for a capture, and 7 days for a seller. */
@@ -162,7 +162,7 @@ public final class SendRules {
     private SendRules() {}
 
     /** Why this send or lookup must not be made; null if it may. */
-    public static @Nullable Refused findReasonToStop(SendFacts facts) {
+    public static @Nullable Rejected findReasonToStop(SendFacts facts) {
         return TABLE.stream()
                 .map(row -> row.stop(facts))
                 .filter(Objects::nonNull)
@@ -171,7 +171,7 @@ public final class SendRules {
     }
 
     /** What the rows about the payment have against paying this refund, in the table's order; empty if nothing. */
-    public static List<Refused> findReasonsToStop(PayoutFacts facts) {
+    public static List<Rejected> findReasonsToStop(PayoutFacts facts) {
         return TABLE.stream()
                 .map(row -> row instanceof PayoutRow payout ? payout.rule().apply(facts) : null)
                 .filter(Objects::nonNull)
@@ -303,9 +303,9 @@ public final class SendRules {
         return facts.refund().history().isKeyTooOld(contract(facts), facts.now());
     }
 
-    private static @Nullable Refused stopIfReadFailed(PayoutFacts facts) {
-        return facts.read() instanceof NoAnswer none && !none.equals(PaymentRead.NOT_READ)
-                ? new Refused(none.notSent().reason(), none.notSent().why())
+    private static @Nullable Rejected stopIfReadFailed(PayoutFacts facts) {
+        return facts.read() instanceof NoResponse none && !none.equals(PaymentRead.NOT_READ)
+                ? new Rejected(none.notSent().reason(), none.notSent().why())
                 : null;
     }
 
@@ -380,19 +380,19 @@ public final class SendRules {
 
     private interface Row {
         @Nullable
-        Refused stop(SendFacts facts);
+        Rejected stop(SendFacts facts);
     }
 
     /** A row about the payment. It needs no claim, so it can also decide on a manual payout. */
-    private record PayoutRow(Function<PayoutFacts, @Nullable Refused> rule) implements Row {
+    private record PayoutRow(Function<PayoutFacts, @Nullable Rejected> rule) implements Row {
         @Override
-        public @Nullable Refused stop(SendFacts facts) {
+        public @Nullable Rejected stop(SendFacts facts) {
             return isSend(facts) ? rule.apply(facts.payout()) : null;
         }
     }
 
     private static Row onAnyCall(StopReason reason, Predicate<SendFacts> applies, String note) {
-        return facts -> applies.test(facts) ? new Refused(reason, note) : null;
+        return facts -> applies.test(facts) ? new Rejected(reason, note) : null;
     }
 
     private static Row onSend(StopReason reason, Function<SendFacts, @Nullable String> note) {
@@ -419,7 +419,7 @@ public final class SendRules {
         return onRead(reason, facts -> applies.test(facts) ? note : null);
     }
 
-    private static @Nullable Refused stopIfNoted(StopReason reason, @Nullable String note) {
-        return note == null ? null : new Refused(reason, note);
+    private static @Nullable Rejected stopIfNoted(StopReason reason, @Nullable String note) {
+        return note == null ? null : new Rejected(reason, note);
     }
 }

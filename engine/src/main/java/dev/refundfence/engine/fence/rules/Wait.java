@@ -19,7 +19,7 @@ public record Wait(StopReason cause, Instant since) {
     /**
      * The refund's wait after this attempt to call the provider; null if the refund is not waiting then.
      *
-     * @param hasOpenSend whether a send may have reached the provider. If none has, a look-up that gets through does not end the wait,
+     * @param hasOpenSend whether a send may have reached the provider. If none has, a lookup that gets through does not end the wait,
      *     because the refund has still to be sent
      */
     public static @Nullable Wait afterCall(@Nullable Wait before, RefundFacts.Call call, boolean hasOpenSend) {
@@ -40,7 +40,7 @@ public record Wait(StopReason cause, Instant since) {
      *
      * <p>The exception is a seller's disconnection, which starts a wait of its own, as does whatever we learn about the payment afterwards. Otherwise operators
      * would see {@code seller_disconnected}, and their {@code send_again} would overrule refunds that nobody has explained. A 429 or a
-     * time-out says nothing about the seller, so it does not restart the seller's seven days.
+     * timeout says nothing about the seller, so it does not restart the seller's seven days.
      */
     Wait afterCall(StopReason next, Instant at) {
         if (next != cause
@@ -59,7 +59,7 @@ public record Wait(StopReason cause, Instant since) {
     /** Whether the refund was stopped by its payment's state, and not by trouble with the provider or with our workers. */
     public static boolean isAboutPayment(@Nullable StopReason cause) {
         return switch (cause) {
-            case NOT_CAPTURED, DISPUTED, OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, SELLER_DISCONNECTED -> true;
+            case NOT_CAPTURED, DISPUTED, EXTERNAL_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, SELLER_DISCONNECTED -> true;
             case null, default -> false;
         };
     }

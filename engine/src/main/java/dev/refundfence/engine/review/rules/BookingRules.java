@@ -3,8 +3,8 @@ package dev.refundfence.engine.review.rules;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
@@ -59,11 +59,11 @@ public record BookingRules(DecisionFacts facts) {
     }
 
     @Nullable
-    Refused refusal(LoadedDetails loaded) {
+    Rejected rejection(LoadedDetails loaded) {
         Details details = loaded.details();
         LoadedDetails.ProviderRefund named = loaded.providerRefund();
         if (facts.refund().state().isClosed() && (named == null || !paysThisRefund(named.outflow()))) {
-            return new Refused(
+            return new Rejected(
                     Obstacle.NOT_APPLICABLE, "provider_refund_id must name an outflow that pays this closed refund");
         }
         if (named == null) {
@@ -72,10 +72,10 @@ public record BookingRules(DecisionFacts facts) {
         Outflow outflow = named.outflow();
         boolean ofPayment = named.isAttached() ? facts.outflow(outflow.id()) != null : !named.namesPayment();
         if (!ofPayment || (outflow.paysRefundId() != null && !paysThisRefund(outflow))) {
-            return refundIdTakenRefusal();
+            return refundIdTakenRejection();
         }
         if (!outflow.lowersBalance() && outflow.status().proven() != null) {
-            return new Refused(
+            return new Rejected(
                     Obstacle.NOT_APPLICABLE,
                     outflow.describe()
                             + " has failed or was dismissed; if the customer has it, use confirm_outflow first");
@@ -84,7 +84,7 @@ public record BookingRules(DecisionFacts facts) {
         if (named.isBooked()
                 && facts.books().closedRefundMismatch(facts.refund()) == CaseReason.NOT_PAID_AFTER_ALL
                 && outflow.isConfirmed()) {
-            return new Refused(
+            return new Rejected(
                     Obstacle.NOT_APPLICABLE,
                     "the refund is booked as " + outflow.describe()
                             + " already, which is pending; wait for it, or use accept_difference");
@@ -95,19 +95,19 @@ public record BookingRules(DecisionFacts facts) {
                         || !isReportedAmountFinal
                         || reported.equals(details.movedOrRequested(facts.requestedAmount()))
                 ? null
-                : new Refused(
+                : new Rejected(
                         Obstacle.MOVED_MINOR_INVALID,
                         "the provider says that " + reported + " moved: give moved_minor " + reported.minor()
                                 + " and moved_currency " + reported.currency());
     }
 
-    public static Refused refundIdTakenRefusal() {
-        return new Refused(
+    public static Rejected refundIdTakenRejection() {
+        return new Rejected(
                 Obstacle.PROVIDER_REFUND_ID_TAKEN,
                 "the provider's refund of that id belongs to another refund or payment");
     }
 
-    /** Whether our own send made the provider's refund that the operator names. If its amount differs, only our send's reply shows that. */
+    /** Whether our own send made the provider's refund that the operator names. If its amount differs, only our send's response shows that. */
     boolean isResultOfOurSend(Details details) {
         return facts.outflowsPayingRefund(OutflowKind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())

@@ -298,7 +298,7 @@ public record DecisionFacts(
     }
 
     public OtherMoney otherMoney() {
-        return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.outsideMinor());
+        return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.externalMinor());
     }
 
     /** The text, such as {@code send 15.00 EUR}, that the approver of this proposal must quote to confirm what it does to the money. */

@@ -4,7 +4,7 @@ import dev.refundfence.provider.PaymentQuery;
 import java.time.Instant;
 
 /** The result of one transaction of an operator's decision: the final answer, or a request to fetch the payment first and try again. */
-public sealed interface DecisionStep permits ResolutionAnswer, DecisionStep.ReadFirst {
+public sealed interface DecisionStep permits ResolutionResult, DecisionStep.ReadFirst {
 
     /** The decision needs the payment's current state from its provider. {@code requestedAt}: the database's time before that call. */
     record ReadFirst(PaymentQuery query, Instant requestedAt) implements DecisionStep {}

@@ -1,8 +1,8 @@
 package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.engine.fence.rules.RefundFacts;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
@@ -11,14 +11,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses operators' decisions that are unsafe while a send (our call that asks the provider to pay the refund) may still reach the
- * provider. A returned {@link Refused} is null if the decision is allowed.
+ * Rejects operators' decisions that are unsafe while a send (our call that asks the provider to pay the refund) may still reach the
+ * provider. A returned {@link Rejected} is null if the decision is allowed.
  */
 record InFlightSendRules(SendHistory history, ProviderContract contract) {
 
     /** For a decision that ends the refund as not paid by the provider, after which it is no longer looked up. */
     @Nullable
-    Refused refusalToEndUnpaid() {
+    Rejected rejectionToEndUnpaid() {
 
         // The provider has answered every send, and has failed or returned the refund.
         // Nothing can still arrive, so there is no reason to wait.
@@ -26,71 +26,71 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
             return null;
         }
 
-        Refused refused = refusalWhileSendMayArrive();
-        return refused == null ? refusalUntilLookedUp() : refused;
+        Rejected rejected = rejectionWhileSendMayArrive();
+        return rejected == null ? rejectionUntilLookedUp() : rejected;
     }
 
     /** For recording the refund as paid by a provider's refund that our send did not make. Our send might then pay a second time. */
     @Nullable
-    Refused refusalToAdoptOutsideRefund() {
-        return facts().lastUnansweredSendAt().isPresent() ? refusalToEndUnpaid() : null;
+    Rejected rejectionToAdoptExternalRefund() {
+        return facts().lastUnansweredSendAt().isPresent() ? rejectionToEndUnpaid() : null;
     }
 
     /** For declaring that the provider's refund did not pay. Some providers retry a failed refund when an unanswered send arrives late. */
     @Nullable
-    Refused refusalToDismissOutflow() {
+    Rejected rejectionToDismissOutflow() {
         return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty()
                 ? null
-                : refusalWhileSendMayArrive();
+                : rejectionWhileSendMayArrive();
     }
 
     @Nullable
-    Refused refusalToResend() {
-        Refused refused = refusalWhileSendMayArrive();
-        return refused == null && mayIdempotencyKeyHaveExpired()
-                ? new Refused(
-                        Obstacle.KEY_TOO_OLD,
+    Rejected rejectionToResend() {
+        Rejected rejected = rejectionWhileSendMayArrive();
+        return rejected == null && mayIdempotencyKeyHaveExpired()
+                ? new Rejected(
+                        Obstacle.PROVIDER_KEY_EXPIRED,
                         "the provider may have forgotten the key: a send now could be a second refund")
-                : refused;
+                : rejected;
     }
 
     /**
      * For a send with other parameters, which needs a new idempotency key. The provider would not recognise it as a repeat. For example, a
-     * send of 100.00 is refused, and the reply to a second one is lost. A new key might then pay a second 100.00.
+     * send of 100.00 is rejected, and the response to a second one is lost. A new key might then pay a second 100.00.
      */
     @Nullable
-    Refused refusalToSendUnderNewKey() {
-        Refused refused = refusalToResend();
-        return refused == null && !isEverySendDeclined()
-                ? new Refused(
+    Rejected rejectionToSendUnderNewKey() {
+        Rejected rejected = rejectionToResend();
+        return rejected == null && !isEverySendDeclined()
+                ? new Rejected(
                         Obstacle.LOOK_UP_FIRST,
                         "an earlier send may have been carried out, so a changed request could be a second refund:"
                                 + " use look_up_again or send_again first")
-                : refused;
+                : rejected;
     }
 
-    private @Nullable Refused refusalWhileSendMayArrive() {
+    private @Nullable Rejected rejectionWhileSendMayArrive() {
         Duration untilArrived = facts().lastSendBegunAt()
                 .map(sent -> Duration.between(history.now(), endOfWaitForSend(sent)))
                 .orElse(Duration.ZERO);
         return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterRetryableFailure()
-                ? new Refused(
+                ? new Rejected(
                         Obstacle.TOO_EARLY,
                         "a send may still be carried out; decide in " + OperatorText.formatDuration(untilArrived),
                         untilArrived)
                 : null;
     }
 
-    // Refuses until the refund has been looked up since its last unanswered send could have arrived. This applies only
-    // in manual review, because only there can operators ask for a look-up.
-    private @Nullable Refused refusalUntilLookedUp() {
+    // Rejects until the refund has been looked up since its last unanswered send could have arrived. This applies only
+    // in manual review, because only there can operators ask for a lookup.
+    private @Nullable Rejected rejectionUntilLookedUp() {
         return isInReview()
                         && contract.lookup().findsWithoutId()
                         && !history.isAccountNoLongerConfigured()
-                        && facts().needsLookUpAfterUnansweredSend(this::endOfWaitForSend)
-                ? new Refused(
+                        && facts().needsLookupAfterUnansweredSend(this::endOfWaitForSend)
+                ? new Rejected(
                         Obstacle.LOOK_UP_FIRST,
-                        "a send may have been carried out after the last look-up: use look_up_again first")
+                        "a send may have been carried out after the last lookup: use look_up_again first")
                 : null;
     }
 

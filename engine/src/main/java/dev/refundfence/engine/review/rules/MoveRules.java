@@ -2,8 +2,8 @@ package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,22 +34,22 @@ public final class MoveRules {
                 || (outflow.lowersBalance() && outflow.source().isOnlyInOurRecords());
     }
 
-    static @Nullable Refused refusalIfRefundIsOpen(PaymentBooks books) {
+    static @Nullable Rejected rejectionIfRefundIsOpen(PaymentBooks books) {
         return books.refunds().stream()
                 .filter(refund -> !refund.state().isClosed())
                 .findFirst()
-                .map(open -> new Refused(
+                .map(open -> new Rejected(
                         Obstacle.NOT_APPLICABLE,
                         "the refund " + open.operationKey() + " is open; reject or cancel it first"))
                 .orElse(null);
     }
 
-    static @Nullable Refused refusal(Facts move) {
+    static @Nullable Rejected rejection(Facts move) {
         if (!move.isVisible()) {
-            return new Refused(Obstacle.ROLE_MISSING, "moving a payment needs an account that may see both callers");
+            return new Rejected(Obstacle.ROLE_MISSING, "moving a payment needs an account that may see both callers");
         }
         if (move.isIdTaken()) {
-            return new Refused(Obstacle.NOT_APPLICABLE, "that caller has a payment of this id already");
+            return new Rejected(Obstacle.NOT_APPLICABLE, "that caller has a payment of this id already");
         }
         return null;
     }

@@ -10,19 +10,19 @@ import java.util.List;
  * What has been or may still be given back from a payment, apart from one refund. That refund's approver is shown this money, which
  * may already pay the customer for the same thing. Amounts are minor units of the payment's currency.
  *
- * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
+ * @param externalMinor what was given back elsewhere, such as in the provider's dashboard
  * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrUnfinishedRefunds}
  */
-public record OtherMoney(long outsideMinor, long refundsMinor) {
+public record OtherMoney(long externalMinor, long refundsMinor) {
 
     public static final OtherMoney NONE = new OtherMoney(0, 0);
 
-    static OtherMoney of(PaymentBooks books, PaymentBooks.Refund own, long outsideMinor) {
+    static OtherMoney of(PaymentBooks books, PaymentBooks.Refund own, long externalMinor) {
         List<PaymentBooks.Refund> others = paidOrUnfinishedRefunds(books).stream()
                 .filter(other -> other.id() != own.id())
                 .toList();
         return new OtherMoney(
-                outsideMinor,
+                externalMinor,
                 others.stream().mapToLong(PaymentBooks.Refund::amountMinor).sum());
     }
 
@@ -42,11 +42,11 @@ public record OtherMoney(long outsideMinor, long refundsMinor) {
      */
     String effectTextOfSend(Money amount) {
         String effect = "send " + amount;
-        if (outsideMinor > 0) {
-            effect += " beside " + new Money(outsideMinor, amount.currency()) + " given back elsewhere";
+        if (externalMinor > 0) {
+            effect += " beside " + new Money(externalMinor, amount.currency()) + " given back elsewhere";
         }
         if (refundsMinor > 0) {
-            effect += (outsideMinor > 0 ? " and " : " beside ")
+            effect += (externalMinor > 0 ? " and " : " beside ")
                     + new Money(refundsMinor, amount.currency())
                     + " in other refunds";
         }

@@ -2,8 +2,8 @@ package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.rules.PayoutFacts;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Capture;
@@ -17,14 +17,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which operators' decisions need a payment read first, and refuses those that its result makes unsafe. A payment read fetches a
+ * Says which operators' decisions need a payment read first, and rejects those that its result makes unsafe. A payment read fetches a
  * payment's captured amount, refunds and disputes from its provider. A transfer is a payout outside the provider, such as by bank.
  */
 public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
-    // Refuses a payment whose provider_payment_id looks wrong. A transfer recorded there would not stop a second payout
+    // Rejects a payment whose provider_payment_id looks wrong. A transfer recorded there would not stop a second payout
     // once the caller registers the payment under the right id.
-    private static final Refused WRONG_PAYMENT_ID = new Refused(
+    private static final Rejected WRONG_PAYMENT_ID = new Rejected(
             Obstacle.PAYMENT_UNREAD,
             "the provider shows nothing as captured under this payment's provider_payment_id: dismiss a transfer that was recorded"
                     + " here, and have the caller correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the caller must"
@@ -76,12 +76,12 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
      * @param isRefundWithoutPaymentAwaited whether the provider has yet to name the payment of a refund that a read at {@link #askedAt}
      *     may have missed; ignored unless the decision {@link #passesGate}
      */
-    public @Nullable Refused refusal(
+    public @Nullable Rejected rejection(
             Resolution resolution, @Nullable CompletedRead read, boolean isRefundWithoutPaymentAwaited) {
         if (passesGate(resolution)) {
             PaymentBooks books = facts.booksOfManualPayout();
             PaymentBooks.Refund payout = books.refund(facts.reviewed().id());
-            return ResolutionRules.refusalByGate(new PayoutFacts(
+            return ResolutionRules.rejectionByGate(new PayoutFacts(
                     books,
                     payout,
                     facts.disputed(),
@@ -91,15 +91,15 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     Set.of()));
         }
         return resolution == Resolution.RECORD_TRANSFER && read != null
-                ? refusalToConfirmTransfer(read.answer())
+                ? rejectionToConfirmTransfer(read.answer())
                 : null;
     }
 
     /** A recorded transfer is a fact, so it passes no gate. The read only shows whether it was recorded on the right payment. */
-    private static @Nullable Refused refusalToConfirmTransfer(PaymentRead read) {
+    private static @Nullable Rejected rejectionToConfirmTransfer(PaymentRead read) {
 
         if (read instanceof PaymentRead.Described shown && shown.capture() == Capture.AWAITED) {
-            return new Refused(
+            return new Rejected(
                     Obstacle.PAYMENT_UNREAD,
                     "the payment's own money has not arrived yet, and may never: try again when the provider shows it as captured");
         }
@@ -107,10 +107,10 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 && (shown.capture() == Capture.ENDED || shown.captured().minor() == 0)) {
             return WRONG_PAYMENT_ID;
         }
-        // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays
+        // Rejecting the approval is safe, because the transfer has lowered the balance since it was proposed. It stays
         // on the operators' list until the payment's id is verified.
-        return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)
-                ? new Refused(
+        return read instanceof PaymentRead.NoResponse(ProviderOutcome.NotSent notSent, var hint)
+                ? new Rejected(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider did not show a payment under this id (" + notSent.why()
                                 + "): try again. If you have"

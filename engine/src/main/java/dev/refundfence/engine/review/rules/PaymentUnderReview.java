@@ -6,7 +6,7 @@ import dev.refundfence.provider.PaymentQuery;
 /**
  * The payment that an operator's decision is about, or whose refund it is about.
  *
- * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard, in minor units
+ * @param externalMinor what was given back elsewhere, such as in the provider's dashboard, in minor units
  * @param query how to fetch the payment from its provider, if the decision needs that
  * @param isMovedAway whether another caller has the payment now
  */
@@ -15,6 +15,6 @@ public record PaymentUnderReview(
         String paymentId,
         String provider,
         Money captured,
-        long outsideMinor,
+        long externalMinor,
         PaymentQuery query,
         boolean isMovedAway) {}

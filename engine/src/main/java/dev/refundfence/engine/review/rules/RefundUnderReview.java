@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * The refund that an operator's decision is about.
  *
  * @param reviewReason why the refund is in review; null if there is none
- * @param reviewReasonOfLastRefusal that of the provider's newest proven refusal or failure; null if none, or if it needs no operator
+ * @param reviewReasonOfLastRejection that of the provider's newest proven rejection or failure; null if none, or if it needs no operator
  * @param sentRequest the request under the refund's present idempotency key; null if none was sent, or if it is erased
- * @param reportCount how many replies, webhooks and settlement lines about the refund are stored
+ * @param reportCount how many responses, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
  * @param isWaived whether the refund has failed or come back, and its requester has said that it is no longer owed
  * @param bothOwedMinor the external money about which operators have last answered {@code both_owed}; 0 if they have not
@@ -23,7 +23,7 @@ public record RefundUnderReview(
 
         boolean canCancel,
         @Nullable ReviewReason reviewReason,
-        @Nullable ReviewReason reviewReasonOfLastRefusal,
+        @Nullable ReviewReason reviewReasonOfLastRejection,
         @Nullable String sentRequest,
         SendHistory sends,
         int reportCount,

@@ -8,9 +8,9 @@ import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.rules.AloneAllowance;
 import dev.refundfence.engine.review.rules.DecisionFacts.Case;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
-import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
+import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.OutflowKind;
@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
 
-    private static final Refused AWAITS_PROVIDER_CHECK = new Refused(
+    private static final Rejected AWAITS_PROVIDER_CHECK = new Rejected(
             Obstacle.MAY_BE_PAID,
             "a report contradicts our records: try again when the payment has been read, or decide its case");
 
-    private static final Refused DISPUTED = new Refused(
+    private static final Rejected DISPUTED = new Rejected(
             Obstacle.PAYMENT_DISPUTED,
             "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
 
@@ -45,7 +45,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
      * never collected would be a gift. No transfer is accepted then.
      */
     private static final Set<ReviewReason> POSSIBLY_NOT_OWED_REASONS =
-            Set.of(ReviewReason.REFUSAL_UNCLEAR, ReviewReason.NOT_CAPTURED, ReviewReason.PAYMENT_DISPUTED);
+            Set.of(ReviewReason.DECLINE_UNCLEAR, ReviewReason.NOT_CAPTURED, ReviewReason.PAYMENT_DISPUTED);
 
     /** The details that an operator will probably give to {@code confirm_succeeded}; none if that does not apply. */
     public Details suggestedDetails() {
@@ -61,15 +61,15 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                     return new ReviewState.Choice(
                             resolution,
                             resolution != Resolution.LOOK_UP_AGAIN && minorAtRisk(resolution, likely) > aloneUpToMinor,
-                            refusalByCurrentFacts(resolution, likely));
+                            rejectionByCurrentFacts(resolution, likely));
                 })
                 .toList();
     }
 
     /** Null if the resolution may be applied now. */
-    public @Nullable Refused refusal(Resolution resolution, LoadedDetails loaded) {
+    public @Nullable Rejected rejection(Resolution resolution, LoadedDetails loaded) {
         if (!isApplicable(resolution)) {
-            return new Refused(
+            return new Rejected(
                     Obstacle.NOT_APPLICABLE,
                     facts.job() != null && facts.refund().state() == RefundState.READY
                             ? resolution.word()
@@ -79,8 +79,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                                             .map(Resolution::word)
                                             .toList());
         }
-        Refused named = refusalOfDetails(resolution, loaded);
-        return named == null ? refusalByCurrentFacts(resolution, loaded) : named;
+        Rejected named = rejectionOfDetails(resolution, loaded);
+        return named == null ? rejectionByCurrentFacts(resolution, loaded) : named;
     }
 
     /** Whether this decision may be proposed or approved together with others, without a look at the refund's own page. */
@@ -128,11 +128,11 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                                 && !facts.outflowsPayingRefund(OutflowKind.REFUND)
                                         .isEmpty()
                                 && (facts.refund().booking() == null
-                                        || closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
+                                        || closedRefundMismatch() == CaseReason.RECORDED_REFUND_MISMATCH
                                         || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL));
             case PAID_ANOTHER_WAY ->
                 mayStillBeOwed()
-                        || (closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
+                        || (closedRefundMismatch() == CaseReason.RECORDED_REFUND_MISMATCH
                                 && !facts.outflowsPayingRefund(OutflowKind.TRANSFER)
                                         .isEmpty());
             case ALREADY_PAID -> mayStillBeOwed() && facts.externalMoney().minor() > 0;
@@ -146,75 +146,75 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         };
     }
 
-    private @Nullable Refused refusalOfDetails(Resolution resolution, LoadedDetails loaded) {
+    private @Nullable Rejected rejectionOfDetails(Resolution resolution, LoadedDetails loaded) {
         Details details = loaded.details();
         Outflow outflow = facts.outflow(details.outflow());
         return switch (resolution) {
-            case CONFIRM_SUCCEEDED -> bookingRules().refusal(loaded);
+            case CONFIRM_SUCCEEDED -> bookingRules().rejection(loaded);
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 outflow != null && wouldChangeOutflow(resolution, outflow)
                         ? null
-                        : new Refused(
+                        : new Rejected(
                                 Obstacle.NOT_APPLICABLE,
                                 "outflow must be the id of an outflow of this payment that is not decided that way already");
             case ACCEPT_DIFFERENCE ->
                 isOpenAcceptableCase(facts.findCase(details.caseId()))
                         ? null
-                        : new Refused(
+                        : new Rejected(
                                 Obstacle.NOT_APPLICABLE,
                                 "case_id must be the id of an open difference of this payment; a hint or a transfer is confirmed or"
                                         + " dismissed instead");
             case CLOSE_DISPUTE ->
                 facts.openDispute(details.disputeId()) != null
                         ? null
-                        : new Refused(
+                        : new Rejected(
                                 Obstacle.NOT_APPLICABLE,
                                 "dispute_id must be the id of an open dispute of this payment");
-            case MOVE_PAYMENT -> MoveRules.refusal(Objects.requireNonNull(loaded.move()));
+            case MOVE_PAYMENT -> MoveRules.rejection(Objects.requireNonNull(loaded.move()));
             default -> null;
         };
     }
 
-    private @Nullable Refused refusalByCurrentFacts(Resolution resolution, LoadedDetails loaded) {
+    private @Nullable Rejected rejectionByCurrentFacts(Resolution resolution, LoadedDetails loaded) {
         Details details = loaded.details();
         return switch (resolution) {
             case CONFIRM_SUCCEEDED ->
-                bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToAdoptOutsideRefund();
+                bookingRules().isResultOfOurSend(details) ? null : sendRules().rejectionToAdoptExternalRefund();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
-                firstRefusal(
+                firstRejection(
                         () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
-                                ? refusalIfPaidOrEvidenceUnread(List.of())
-                                : refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
-                        () -> sendRules().refusalToEndUnpaid());
+                                ? rejectionIfPaidOrEvidenceUnread(List.of())
+                                : rejectionIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
+                        () -> sendRules().rejectionToEndUnpaid());
             case SEND_AGAIN, SEND_WITHOUT_REVERSAL ->
-                firstRefusal(
-                        () -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
+                firstRejection(
+                        () -> rejectionIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
                         () -> resolution == Resolution.SEND_AGAIN
-                                ? sendRules().refusalToResend()
-                                : sendRules().refusalToSendUnderNewKey());
+                                ? sendRules().rejectionToResend()
+                                : sendRules().rejectionToSendUnderNewKey());
             case PAID_ANOTHER_WAY ->
-                firstRefusal(
-                        () -> refusalIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(OutflowKind.REFUND)),
-                        () -> facts.isTransferConfirmed() ? null : refusalOfManualPayout());
-            case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
-            case DISMISS_OUTFLOW -> refusalToDismissOutflow(loaded.sendsOfPaidRefund());
-            case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.findCase(details.caseId()));
-            case MOVE_PAYMENT -> MoveRules.refusalIfRefundIsOpen(facts.books());
+                firstRejection(
+                        () -> rejectionIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(OutflowKind.REFUND)),
+                        () -> facts.isTransferConfirmed() ? null : rejectionOfManualPayout());
+            case BOTH_OWED -> rejectionIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
+            case DISMISS_OUTFLOW -> rejectionToDismissOutflow(loaded.sendsOfPaidRefund());
+            case ACCEPT_DIFFERENCE -> rejectionToAcceptCase(facts.findCase(details.caseId()));
+            case MOVE_PAYMENT -> MoveRules.rejectionIfRefundIsOpen(facts.books());
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
     }
 
-    private @Nullable Refused refusalToDismissOutflow(@Nullable SendHistory sendsOfPaidRefund) {
+    private @Nullable Rejected rejectionToDismissOutflow(@Nullable SendHistory sendsOfPaidRefund) {
         return sendsOfPaidRefund == null
                 ? null
-                : new InFlightSendRules(sendsOfPaidRefund, contract).refusalToDismissOutflow();
+                : new InFlightSendRules(sendsOfPaidRefund, contract).rejectionToDismissOutflow();
     }
 
     /**
      * Operators may accept that a refund paid too little only if other confirmed outflows cover the rest. A payout that we have no record
      * of does not suffice: if it bounced, nothing would tell operators that the customer is owed money again.
      */
-    private @Nullable Refused refusalToAcceptCase(@Nullable Case named) {
+    private @Nullable Rejected rejectionToAcceptCase(@Nullable Case named) {
         if (named == null || !facts.isAboutUnderpaidRefund(named)) {
             return null;
         }
@@ -224,7 +224,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             return DISPUTED;
         }
         if (!books.outflowsAwaitingConfirmation().isEmpty()) {
-            return refusalForUnconfirmed(books.outflowsAwaitingConfirmation().getLast());
+            return rejectionForUnconfirmed(books.outflowsAwaitingConfirmation().getLast());
         }
         if (books.readState() != PaymentBooks.ReadState.NOT_NEEDED) {
             return AWAITS_PROVIDER_CHECK;
@@ -232,7 +232,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         long missing = books.shortfall(refund, books.outflows());
         return missing == 0
                 ? null
-                : new Refused(
+                : new Rejected(
                         Obstacle.NOT_APPLICABLE,
                         "our records have no confirmed money for "
                                 + new Money(missing, facts.currency())
@@ -240,57 +240,57 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                                 + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
     }
 
-    private @Nullable Refused refusalOfManualPayout() {
-        return firstRefusal(
-                () -> refusalByGate(PayoutFacts.ofRecords(
+    private @Nullable Rejected rejectionOfManualPayout() {
+        return firstRejection(
+                () -> rejectionByGate(PayoutFacts.ofRecords(
                         facts.booksOfManualPayout(), facts.reviewed().id(), facts.disputed())),
-                () -> sendRules().refusalToEndUnpaid(),
-                this::refusalIfPossiblyNotOwed);
+                () -> sendRules().rejectionToEndUnpaid(),
+                this::rejectionIfPossiblyNotOwed);
     }
 
     @SafeVarargs
-    private static @Nullable Refused firstRefusal(Supplier<@Nullable Refused>... rules) {
-        for (Supplier<@Nullable Refused> rule : rules) {
-            Refused refused = rule.get();
-            if (refused != null) {
-                return refused;
+    private static @Nullable Rejected firstRejection(Supplier<@Nullable Rejected>... rules) {
+        for (Supplier<@Nullable Rejected> rule : rules) {
+            Rejected rejected = rule.get();
+            if (rejected != null) {
+                return rejected;
             }
         }
         return null;
     }
 
-    private @Nullable Refused refusalIfPaidOrEvidenceUnread(List<Outflow> payouts) {
+    private @Nullable Rejected rejectionIfPaidOrEvidenceUnread(List<Outflow> payouts) {
         if (!payouts.isEmpty()) {
-            return new Refused(
-                    Obstacle.OUTFLOW_COUNTS,
+            return new Rejected(
+                    Obstacle.PAYOUT_RECORDED,
                     payouts.getFirst().describe()
                             + " counts for this refund: book it, or have two operators dismiss it");
         }
         return !facts.reviewed().hasUnreadEvidence()
                 ? null
-                : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
+                : new Rejected(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
     }
 
     /** Why the gate stops a manual payout with these facts; null if it does not. */
-    static @Nullable Refused refusalByGate(PayoutFacts payout) {
+    static @Nullable Rejected rejectionByGate(PayoutFacts payout) {
         return SendRules.findReasonsToStop(payout).stream()
                 .findFirst()
-                .map(ResolutionRules::toRefusal)
+                .map(ResolutionRules::toRejection)
                 .orElse(null);
     }
 
-    private static Refused toRefusal(BeginAnswer.Refused stop) {
+    private static Rejected toRejection(BeginCallResult.Rejected stop) {
         return switch (stop.reason()) {
             case DISPUTED -> DISPUTED;
             case POSSIBLE_DUPLICATE ->
-                new Refused(
+                new Rejected(
                         Obstacle.MAY_BE_PAID,
                         stop.note() + ": if that money is for something else, answer both_owed first");
-            case OTHER_MONEY_UNCONFIRMED ->
-                new Refused(Obstacle.MAY_BE_PAID, stop.note() + ": try again when that is settled");
-            case DISPUTE_LOST, EXCEEDS_REFUNDABLE -> new Refused(Obstacle.MAY_BE_PAID, stop.note());
+            case EXTERNAL_MONEY_UNCONFIRMED ->
+                new Rejected(Obstacle.MAY_BE_PAID, stop.note() + ": try again when that is settled");
+            case DISPUTE_LOST, EXCEEDS_REFUNDABLE -> new Rejected(Obstacle.MAY_BE_PAID, stop.note());
             default ->
-                new Refused(
+                new Rejected(
                         Obstacle.PAYMENT_UNREAD,
                         stop.note()
                                 + ": check the payment and its registration, and try again; if you have paid anyway, use"
@@ -298,18 +298,18 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         };
     }
 
-    private @Nullable Refused refusalIfPossiblyNotOwed() {
+    private @Nullable Rejected rejectionIfPossiblyNotOwed() {
         if (!isInReview()) {
             return null;
         }
-        // Check the provider's last refusal too: a later lost reply or outage replaces the review's
-        // reason, which then no longer shows that refusal.
+        // Check the provider's last rejection too: a later lost response or outage replaces the review's
+        // reason, which then no longer shows that rejection.
         return Stream.concat(
                         Stream.ofNullable(facts.reviewed().reviewReason()),
-                        Stream.ofNullable(facts.reviewed().reviewReasonOfLastRefusal()))
+                        Stream.ofNullable(facts.reviewed().reviewReasonOfLastRejection()))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
-                .map(reason -> new Refused(
+                .map(reason -> new Rejected(
                         Obstacle.MAY_BE_PAID,
                         "the customer may have this money, or may never have paid it (" + reason.word()
                                 + "): check the payment at the provider; if the refund is owed, two operators end it with"
@@ -317,8 +317,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                 .orElse(null);
     }
 
-    private static Refused refusalForUnconfirmed(Outflow reported) {
-        return new Refused(
+    private static Rejected rejectionForUnconfirmed(Outflow reported) {
+        return new Rejected(
                 Obstacle.MAY_BE_PAID,
                 reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
     }
@@ -376,7 +376,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
     }
 
     /**
-     * The refund's only outflow, if it is pending and no look-up will end that; else null. For example, Adyen's webhook that refuses 50.00
+     * The refund's only outflow, if it is pending and no lookup will end that; else null. For example, Adyen's webhook that rejects 50.00
      * is lost, or Mollie no longer knows them. Operators then end the refund and dismiss that outflow in one decision.
      */
     public @Nullable Outflow stuckPendingOutflow() {
@@ -424,7 +424,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                 && named.stored().reason().canBeAccepted();
     }
 
-    /** Whether the customer may still be owed this refund. One whose request we refused, or that was cancelled, was never owed. */
+    /** Whether the customer may still be owed this refund. One whose request we rejected, or that was cancelled, was never owed. */
     private boolean mayStillBeOwed() {
         // Example: 30 JPY failed, and the caller has corrected the payment to EUR. A transfer for that refund would be
         // recorded as 0.30 EUR, so operators must give the true amount with record_transfer.
@@ -434,13 +434,13 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return switch (facts.refund().state()) {
             case MANUAL_REVIEW -> true;
             case FAILED, RETURNED ->
-                !facts.refund().refused() && !facts.reviewed().isWaived();
+                !facts.refund().rejected() && !facts.reviewed().isWaived();
             case PAID_ANOTHER_WAY -> closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
     }
 
-    // Any refusal counts, because the provider may reword its message.
+    // Any rejection counts, because the provider may reword its message.
     private boolean wasDeclinedWithReversal() {
         String request = facts.reviewed().sentRequest();
         return request != null

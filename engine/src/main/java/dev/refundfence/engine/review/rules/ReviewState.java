@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What an operator decides on: the facts about a refund or a payment, and the possible decisions. An outflow is money that went back to the
  * customer: a refund, a chargeback or a bank transfer.
  *
- * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
+ * @param version a digest of these facts, which a proposal must quote so that it is rejected if they have changed
  * @param choices the resolutions that apply, the safest first
  * @param outflows the outflows that pay the refund or, for a payment, all of its outflows; the oldest first
  * @param wrongAmountPayout in an {@code amount_mismatch} review, the {@linkplain BookingRules#provenPayout proven payout} if its amount
@@ -61,9 +61,9 @@ public record ReviewState(
      *
      * @param needsApproval whether a second operator must approve it. Even if this is false, one may be needed for the amount
      *     that the decision's details name
-     * @param obstacle why it would be refused now; null if it may be offered
+     * @param obstacle why it would be rejected now; null if it may be offered
      */
-    public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}
+    public record Choice(Resolution resolution, boolean needsApproval, ResolutionResult.@Nullable Rejected obstacle) {}
 
     /**
      * A question for operators about the payment's money, in its currency. {@code operationKey} is null unless it is about a refund, and

@@ -41,7 +41,7 @@ class OutflowStatusTest {
 
     /** Two denials refute, 30 seconds apart and from 5 seconds after the hint. A doubt may last a day. */
     private static final ProviderContract CONTRACT = new ProviderContract(
-            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
+            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_RESPONSE),
             new LookupPromise(
                     List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
             new TimeLimits(
@@ -89,8 +89,8 @@ class OutflowStatusTest {
                 .filteredOn(status -> status.state() == REPORTED)
                 .isNotEmpty()
                 .allSatisfy(status -> {
-                    assertThat(status.needsLookUp()).isTrue();
-                    assertThat(status.afterUnansweredLookUp(CONTRACT, NEXT_DAY).isOverdue())
+                    assertThat(status.needsLookup()).isTrue();
+                    assertThat(status.afterUnansweredLookup(CONTRACT, NEXT_DAY).isOverdue())
                             .isTrue();
                 });
     }
@@ -102,7 +102,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_hint_that_agrees_with_the_books_needs_no_look_up() {
+    void a_hint_that_agrees_with_the_books_needs_no_lookup() {
         assertThat(PAID.afterHint(SUCCEEDED, false, true, START)).isEqualTo(PAID);
         assertThat(CAME_BACK.afterHint(FAILED, false, true, START)).isEqualTo(CAME_BACK);
     }
@@ -111,30 +111,30 @@ class OutflowStatusTest {
     void a_hint_that_a_proven_success_is_pending_again_outlasts_an_older_proof_and_becomes_a_case() {
         OutflowStatus doubted = PAID.afterHint(PENDING, false, true, START);
 
-        assertThat(doubted.needsLookUp()).isTrue();
+        assertThat(doubted.needsLookup()).isTrue();
         assertThat(doubted.afterFound(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
         assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
         assertThat(doubted.afterProof(SUCCEEDED, false, true, START).hasContradictingHint())
                 .isTrue();
-        assertThat(doubted.afterUnansweredLookUp(CONTRACT, NEXT_DAY).isOverdue())
+        assertThat(doubted.afterUnansweredLookup(CONTRACT, NEXT_DAY).isOverdue())
                 .isTrue();
-        assertThat(doubted.afterUnansweredLookUp(ProviderContract.NO_GUARANTEES, NEXT_DAY))
+        assertThat(doubted.afterUnansweredLookup(ProviderContract.NO_GUARANTEES, NEXT_DAY))
                 .isEqualTo(PAID);
     }
 
     @Test
     void a_hint_of_a_failure_is_kept_for_a_success_that_arrives_after_it() {
         OutflowStatus early = NONE.afterHint(FAILED, false, true, START);
-        assertThat(early.needsLookUp()).isFalse();
+        assertThat(early.needsLookup()).isFalse();
 
         OutflowStatus after = early.afterHint(SUCCEEDED, false, true, START).afterProof(SUCCEEDED, false, true, START);
 
         assertThat(after.state()).isEqualTo(CONFIRMED);
-        assertThat(after.needsLookUp()).isTrue();
+        assertThat(after.needsLookup()).isTrue();
     }
 
     @Test
-    void a_final_failure_beats_a_success_until_a_later_look_up_shows_that_success() {
+    void a_final_failure_beats_a_success_until_a_later_lookup_shows_that_success() {
         assertThat(CAME_BACK.state()).isEqualTo(REVERSED);
         assertThat(CAME_BACK.afterProof(SUCCEEDED, true, true, START)).isEqualTo(CAME_BACK);
 
@@ -163,18 +163,18 @@ class OutflowStatusTest {
         OutflowStatus pending = NONE.afterProof(PENDING, false, true, START);
 
         assertThat(pending.state()).isEqualTo(CONFIRMED);
-        assertThat(pending.needsLookUp()).isTrue();
-        assertThat(PAID.afterProof(PENDING, false, true, START).needsLookUp()).isFalse();
+        assertThat(pending.needsLookup()).isTrue();
+        assertThat(PAID.afterProof(PENDING, false, true, START).needsLookup()).isFalse();
         assertThat(PAID.afterProof(PENDING, true, true, START)).isEqualTo(pending);
     }
 
     @Test
-    void only_a_look_up_that_began_after_a_reported_change_answers_it() {
+    void only_a_lookup_that_began_after_a_reported_change_answers_it() {
         OutflowStatus changed = PAID.afterHint(UNKNOWN, false, true, START);
 
-        assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookUp())
+        assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookup())
                 .isTrue();
-        assertThat(changed.afterFound(UNKNOWN, true, CONTRACT, START).needsLookUp())
+        assertThat(changed.afterFound(UNKNOWN, true, CONTRACT, START).needsLookup())
                 .isTrue();
         assertThat(changed.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
     }
@@ -200,7 +200,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void look_ups_that_show_the_success_refute_a_files_return_and_leave_the_providers_to_people() {
+    void lookups_that_show_the_success_refute_a_files_return_and_leave_the_providers_to_people() {
         OutflowStatus byFile = shownTwice(PAID.afterHint(FAILED, true, true, START));
         OutflowStatus byProvider = shownTwice(PAID.afterHint(FAILED, false, true, START));
 
@@ -244,19 +244,19 @@ class OutflowStatusTest {
 
         assertThat(denied.state()).isEqualTo(CONFIRMED);
         assertThat(denied.isOverdue()).isTrue();
-        assertThat(booked.afterUnansweredLookUp(CONTRACT, NEXT_DAY)).isEqualTo(NONE.afterOperatorDecision(CONFIRMED));
+        assertThat(booked.afterUnansweredLookup(CONTRACT, NEXT_DAY)).isEqualTo(NONE.afterOperatorDecision(CONFIRMED));
         assertThat(PAID.afterOperatorsAssignToRefund(START)).isEqualTo(PAID.afterOperatorDecision(CONFIRMED));
     }
 
     @ParameterizedTest
     @CsvSource({"0, 5", "600, 600", "86400, 3600"})
     void the_pause_is_the_age_of_the_doubt_within_the_polling_intervals(int age, int seconds) {
-        assertThat(IN_A_WEBHOOK.nextLookUpDelay(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
+        assertThat(IN_A_WEBHOOK.nextLookupDelay(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
                 .isEqualTo(Duration.ofSeconds(seconds));
     }
 
     @Test
-    void a_look_up_that_agrees_with_a_confirmation_against_a_failure_ends_its_check_at_once() {
+    void a_lookup_that_agrees_with_a_confirmation_against_a_failure_ends_its_check_at_once() {
         OutflowStatus checked = confirmedAgainstFailure().afterFound(SUCCEEDED, true, CONTRACT, START);
 
         assertThat(checked.proven()).isEqualTo(SUCCEEDED);
@@ -275,7 +275,7 @@ class OutflowStatusTest {
     @Test
     void a_failure_is_news_after_operators_have_answered_a_check_that_the_provider_never_did() {
         OutflowStatus confirmedAgain = confirmedAgainstFailure()
-                .afterUnansweredLookUp(CONTRACT, NEXT_DAY)
+                .afterUnansweredLookup(CONTRACT, NEXT_DAY)
                 .afterOperatorsConfirmRefund(CONTRACT, NEXT_DAY);
 
         assertThat(confirmedAgain.openHint()).isNull();
@@ -284,7 +284,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_confirmation_against_a_failure_stands_at_once_where_no_look_up_could_check_it() {
+    void a_confirmation_against_a_failure_stands_at_once_where_no_lookup_could_check_it() {
         OutflowStatus confirmed = NONE.afterProof(FAILED, true, true, START)
                 .afterOperatorsConfirmRefund(CONTRACT.with(LookupPromise.NONE), START);
 
@@ -325,7 +325,7 @@ class OutflowStatusTest {
 
     private static List<OutflowStatus> withoutProof(OutflowStatus status) {
         List<OutflowStatus> next = new ArrayList<>();
-        next.add(status.afterUnansweredLookUp(CONTRACT, NEXT_DAY));
+        next.add(status.afterUnansweredLookup(CONTRACT, NEXT_DAY));
         next.add(status.afterNotFound(false, CONTRACT, NEXT_DAY));
         for (Status says : Status.values()) {
             next.add(status.afterHint(says, true, true, START));

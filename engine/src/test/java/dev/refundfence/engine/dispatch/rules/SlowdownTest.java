@@ -18,18 +18,18 @@ class SlowdownTest {
 
     @ParameterizedTest
     @CsvSource({"12, 2", "25, 2", "50, 2", "50, 10", "100, 5", "100, 30"})
-    void with_most_of_the_limit_taken_few_requests_are_refused_and_most_of_the_rest_is_used(double limit, int left) {
+    void with_most_of_the_limit_taken_few_requests_are_rejected_and_most_of_the_rest_is_used(double limit, int left) {
         var backlog = new Backlog(limit, new PerSecondLimiter(left));
         backlog.sendFor(10);
 
         Counts counts = backlog.sendFor(90);
 
-        assertThat(counts.refused()).isLessThan(counts.made() / 10);
-        assertThat(counts.made() - counts.refused()).isGreaterThan(90 * left * 3 / 4);
+        assertThat(counts.rejected()).isLessThan(counts.made() / 10);
+        assertThat(counts.made() - counts.rejected()).isGreaterThan(90 * left * 3 / 4);
     }
 
     @Test
-    void a_few_refusals_that_do_not_depend_on_our_rate_hardly_slow_us_down() {
+    void a_few_rejections_that_do_not_depend_on_our_rate_hardly_slow_us_down() {
         int[] requests = {0};
 
         Counts counts = new Backlog(25, at -> ++requests[0] % 33 != 0).sendFor(600);
@@ -38,8 +38,8 @@ class SlowdownTest {
     }
 
     @Test
-    void the_rate_is_back_at_the_limit_within_four_minutes_however_many_requests_were_refused() {
-        Instant until = START.plus(Slowdown.NONE.afterRefusals(100_000, 25).left());
+    void the_rate_is_back_at_the_limit_within_four_minutes_however_many_requests_were_rejected() {
+        Instant until = START.plus(Slowdown.NONE.afterRejections(100_000, 25).left());
 
         assertThat(Slowdown.restore(until, START).rate(25)).isCloseTo(0.25, within(1e-6));
         assertThat(Slowdown.restore(until, START.plusSeconds(60)).rate(25)).isCloseTo(1, within(1e-6));
@@ -53,10 +53,10 @@ class SlowdownTest {
 
     @Test
     void a_very_low_limit_is_neither_lowered_nor_raised() {
-        assertThat(Slowdown.NONE.afterRefusals(3, 0.2).rate(0.2)).isEqualTo(0.2);
+        assertThat(Slowdown.NONE.afterRejections(3, 0.2).rate(0.2)).isEqualTo(0.2);
     }
 
-    private record Counts(int made, int refused) {}
+    private record Counts(int made, int rejected) {}
 
     /** Lets that many requests through in each second of the clock. */
     private static final class PerSecondLimiter implements Predicate<Instant> {
@@ -78,7 +78,7 @@ class SlowdownTest {
 
     /**
      * An endless backlog, admitted in ten rounds a second. A refund is a read and then a send, and a request's answer comes 0.3 s after it.
-     * If the read is refused, the send's permit is returned.
+     * If the read is rejected, the send's permit is returned.
      */
     private static final class Backlog {
         private static final Duration ROUND = Duration.ofMillis(100);
@@ -93,7 +93,7 @@ class SlowdownTest {
         private Instant slowedUntil = START;
         private Instant permitsUsedUntil = START;
         private int made;
-        private int refused;
+        private int rejected;
 
         Backlog(double limit, Predicate<Instant> provider) {
             this.limit = limit;
@@ -102,26 +102,26 @@ class SlowdownTest {
 
         Counts sendFor(int seconds) {
             made = 0;
-            refused = 0;
+            rejected = 0;
             for (Instant end = now.plusSeconds(seconds); now.isBefore(end); now = now.plus(ROUND)) {
                 round();
             }
-            return new Counts(made, refused);
+            return new Counts(made, rejected);
         }
 
         private void round() {
-            int refusals = 0;
+            int rejections = 0;
             int returned = 0;
             while (!answers.isEmpty() && !answers.peek().at().isAfter(now)) {
                 Answer answer = answers.remove();
                 if (!answer.passed()) {
-                    refusals++;
+                    rejections++;
                     returned += answer.isRead() ? 1 : 0;
                 } else if (answer.isRead()) {
                     request(false);
                 }
             }
-            Slowdown slowdown = Slowdown.restore(slowedUntil, now).afterRefusals(refusals, limit);
+            Slowdown slowdown = Slowdown.restore(slowedUntil, now).afterRejections(rejections, limit);
             slowedUntil = now.plus(slowdown.left());
             TokenBucket bucket = TokenBucket.restore(slowdown.rate(limit), permitsUsedUntil, now)
                     .minus(-returned);
@@ -135,7 +135,7 @@ class SlowdownTest {
         private void request(boolean isRead) {
             boolean passed = provider.test(now);
             made++;
-            refused += passed ? 0 : 1;
+            rejected += passed ? 0 : 1;
             answers.add(new Answer(now.plus(LATENCY), isRead, passed));
         }
     }

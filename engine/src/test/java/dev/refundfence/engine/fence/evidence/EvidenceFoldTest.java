@@ -75,7 +75,7 @@ class EvidenceFoldTest {
                 new Row(List.of(PENDING), PENDING_OTHER, new Ambiguous(List.of("re_1", "re_2"))),
                 new Row(List.of(MISMATCH), FAILED, MISMATCH),
                 new Row(List.of(MISMATCH), AMBIGUOUS, MISMATCH),
-                // An ambiguous reply to an earlier look-up proves nothing.
+                // An ambiguous response to an earlier lookup proves nothing.
                 new Row(List.of(AMBIGUOUS), FAILED, FAILED),
                 new Row(List.of(AMBIGUOUS), NOT_FOUND, NOT_FOUND),
                 new Row(List.of(FAILED), AMBIGUOUS, AMBIGUOUS),
@@ -84,7 +84,7 @@ class EvidenceFoldTest {
                 new Row(List.of(FAILED), PENDING, FAILED),
                 new Row(List.of(PENDING_NAMELESS), FAILED, FAILED),
                 new Row(List.of(FAILED_OTHER), PENDING, PENDING),
-                // What is under way outranks what one request or look-up says.
+                // What is under way outranks what one request or lookup says.
                 new Row(List.of(PENDING), NOT_FOUND, PENDING),
                 new Row(List.of(PENDING), UNKNOWN, PENDING),
                 new Row(List.of(PENDING), DECLINED, PENDING),
@@ -166,7 +166,7 @@ class EvidenceFoldTest {
 
     @ParameterizedTest
     @MethodSource("hints")
-    void a_hint_of_money_that_moves_asks_for_a_look_up(Row row) {
+    void a_hint_of_money_that_moves_asks_for_a_lookup(Row row) {
         Observation hint = observation(row.proven().getFirst(), false);
 
         assertThat(fold(List.of(hint), row.current())).isEqualTo(row.expected());
@@ -214,7 +214,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void a_temporary_refusal_does_not_end_a_later_send_that_did_not_leave() {
+    void a_temporary_rejection_does_not_end_a_later_send_that_did_not_leave() {
         Declined noMoney = new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
         assertThat(fold(
                         List.of(new Observation(1, ReportSource.SEND, 1L, noMoney, noMoney.namedRefundId(), true)),

@@ -31,7 +31,7 @@ class OutcomeColumnsTest {
                 new Pending(null, "queued"),
                 new Failed("pr-1", "card_gone"),
                 new Declined("no_funds"),
-                new NotSent("refused"),
+                new NotSent("rejected"),
                 new NotFound("by_key"),
                 new Ambiguous(List.of()),
                 new Ambiguous(List.of("pr-1", "pr-2")),

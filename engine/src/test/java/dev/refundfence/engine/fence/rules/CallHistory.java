@@ -36,7 +36,7 @@ record CallHistory(List<Call> calls) {
         return and(SEND, at(seconds), at(seconds), outcome);
     }
 
-    /** A look-up that was begun. */
+    /** A lookup that was begun. */
     CallHistory lookUp(double seconds, @Nullable String outcome) {
         return and(RECONCILE, at(seconds), at(seconds), outcome);
     }
@@ -47,7 +47,7 @@ record CallHistory(List<Call> calls) {
     }
 
     /**
-     * Parses a line like {@code send 0 unknown, look-up 60.5 not_found, claim-send 90}. The outcome {@code -} means that no
+     * Parses a line like {@code send 0 unknown, lookup 60.5 not_found, claim-send 90}. The outcome {@code -} means that no
      * result was stored.
      */
     static CallHistory of(String line) {
@@ -57,11 +57,11 @@ record CallHistory(List<Call> calls) {
             double seconds = Double.parseDouble(words[1]);
             history = switch (words[0]) {
                 case "send" -> history.send(seconds, outcome(words[2]));
-                case "look-up" -> history.lookUp(seconds, outcome(words[2]));
+                case "lookup" -> history.lookUp(seconds, outcome(words[2]));
                 case "stopped" -> history.stopped(SEND, seconds, StopReason.of(words[2]));
-                case "no-look-up" -> history.stopped(RECONCILE, seconds, StopReason.NO_LOOK_UP);
+                case "no-lookup" -> history.stopped(RECONCILE, seconds, StopReason.NO_LOOKUP);
                 case "claim-send" -> history.claimOnly(SEND, seconds);
-                case "claim-look-up" -> history.claimOnly(RECONCILE, seconds);
+                case "claim-lookup" -> history.claimOnly(RECONCILE, seconds);
 
                 default -> throw new IllegalArgumentException("no such step: " + step);
             };

@@ -38,9 +38,9 @@ public final class Contracts {
     static final ProviderContract THRICE =
             USUAL.with(new LookupPromise(LOOKUP.ways(), VISIBILITY, 3, SPAN, LOOKUP.maxRequests()));
 
-    static final ProviderContract WITHOUT_LOOK_UP = USUAL.with(LookupPromise.NONE);
+    static final ProviderContract WITHOUT_LOOKUP = USUAL.with(LookupPromise.NONE);
 
-    /** Look-up by the provider's id only, which is unknown after a lost reply. */
+    /** Lookup by the provider's id only, which is unknown after a lost response. */
     static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(LookupWay.PROVIDER_ID));
 
     private Contracts() {}

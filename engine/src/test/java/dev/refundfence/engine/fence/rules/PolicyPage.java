@@ -20,9 +20,9 @@ final class PolicyPage {
 
                 After each call, `RefundPolicy` decides what happens to an open refund. A closed one is never claimed; see [outflows](../explanation/outflows.md).
 
-                - The **outcome** is the combined result of all evidence, not only of the last reply.
-                - An **open send** is one that may have reached the provider. `reconcile` is the name of the look-up step.
-                - If no send is open, no commit may be lost and no report names the refund, a look-up without an answer counts as NotFound.
+                - The **outcome** is the combined result of all evidence, not only of the last response.
+                - An **open send** is one that may have reached the provider. `reconcile` is the name of the lookup step.
+                - If no send is open, no commit may be lost and no report names the refund, a lookup without an answer counts as NotFound.
                 - Time limits and delays come from the provider's [contract](provider-contracts.md). An unknown outcome is looked up until
                   `unknown-for` has passed since the first send, and then goes to review.
                 - **Backoff** starts at one second and doubles up to five minutes.

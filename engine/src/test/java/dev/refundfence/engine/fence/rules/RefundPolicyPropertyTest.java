@@ -46,7 +46,7 @@ class RefundPolicyPropertyTest {
                     .toList();
         }
 
-        boolean allRefused() {
+        boolean allRejected() {
             return openSends().stream().allMatch(call -> call.outcome() == OutcomeKind.DECLINED);
         }
 
@@ -62,18 +62,19 @@ class RefundPolicyPropertyTest {
     @Test
     void every_decision_keeps_every_invariant() {
         forEachHistory(tried -> {
-            a_resend_needs_a_promise_a_young_key_and_any_possible_look_up(tried);
+            a_resend_needs_a_promise_a_young_key_and_any_possible_lookup(tried);
             a_failure_is_booked_only_when_no_other_send_can_still_move_money(tried);
             only_a_success_completes_and_every_success_does(tried);
             a_wait_is_never_negative_and_every_decision_says_what_it_rests_on(tried);
         });
     }
 
-    private static void a_resend_needs_a_promise_a_young_key_and_any_possible_look_up(Case tried) {
+    private static void a_resend_needs_a_promise_a_young_key_and_any_possible_lookup(Case tried) {
         if (tried.decision() instanceof Reschedule next
                 && next.next() == SEND
                 && !tried.openSends().isEmpty()) {
-            boolean nothingMoved = tried.allRefused() && tried.contract().key().resend() != Resend.REPLAYS_EVERY_ANSWER;
+            boolean nothingMoved =
+                    tried.allRejected() && tried.contract().key().resend() != Resend.REPLAYS_EVERY_RESPONSE;
             assertThat(nothingMoved || promisedAndYoung(tried)).isTrue();
             // A resend that was allowed before and did not leave is tried again.
             boolean didNotLeave =
@@ -85,13 +86,13 @@ class RefundPolicyPropertyTest {
                             || tried.outcome() instanceof NotSent
                             || tried.outcome() instanceof ProviderOutcome.Unknown)
                     && tried.openSends().stream().noneMatch(call -> call.outcome() == OutcomeKind.DECLINED);
-            boolean refusedForNow = tried.outcome() instanceof Declined declined && declined.reviewReason() != null;
-            boolean refusedTwice = tried.openSends().size() > 1
+            boolean rejectedForNow = tried.outcome() instanceof Declined declined && declined.reviewReason() != null;
+            boolean rejectedTwice = tried.openSends().size() > 1
                     && tried.openSends().reversed().stream()
                             .limit(2)
                             .allMatch(call -> call.outcome() == OutcomeKind.DECLINED);
-            boolean asksForStoredReply = refusedForNow && !refusedTwice && confirmed(tried);
-            assertThat(didNotLeave || notThere || nothingElseCanAsk || asksForStoredReply)
+            boolean asksForStoredResponse = rejectedForNow && !rejectedTwice && confirmed(tried);
+            assertThat(didNotLeave || notThere || nothingElseCanAsk || asksForStoredResponse)
                     .isTrue();
         }
     }
@@ -100,7 +101,7 @@ class RefundPolicyPropertyTest {
         if (tried.decision() instanceof Fail) {
             boolean allowed = switch (tried.outcome()) {
                 case Failed failed -> failureStays(tried);
-                case Declined declined -> refusalStays(tried);
+                case Declined declined -> rejectionStays(tried);
                 default -> false;
             };
             assertThat(allowed).isTrue();
@@ -120,7 +121,7 @@ class RefundPolicyPropertyTest {
             }
             case ManualReview review -> assertThat(review.why().text()).isNotEmpty();
             case Complete complete -> assertThat(complete.providerRefundId()).isEqualTo("re_1");
-            case Fail refusal -> assertThat(refusal.code()).isNotEmpty();
+            case Fail rejection -> assertThat(rejection.code()).isNotEmpty();
         }
     }
 
@@ -153,16 +154,16 @@ class RefundPolicyPropertyTest {
         Resend resend = tried.contract().key().resend();
         return tried.openSends().size() <= 1
                 || resend == Resend.REPLAYS_ACCEPTED
-                || resend == Resend.REPLAYS_EVERY_ANSWER
+                || resend == Resend.REPLAYS_EVERY_RESPONSE
                 || tried.now()
                         .isAfter(tried.lastSend()
                                 .plus(tried.contract().timeLimits().maxInFlight()));
     }
 
-    private static boolean refusalStays(Case tried) {
+    private static boolean rejectionStays(Case tried) {
         List<Call> open = tried.openSends();
-        boolean refused = open.stream().anyMatch(call -> call.outcome() == OutcomeKind.DECLINED);
-        return refused && (tried.allRefused() || tried.contract().key().resend() == Resend.REPLAYS_EVERY_ANSWER);
+        boolean rejected = open.stream().anyMatch(call -> call.outcome() == OutcomeKind.DECLINED);
+        return rejected && (tried.allRejected() || tried.contract().key().resend() == Resend.REPLAYS_EVERY_RESPONSE);
     }
 
     private static void forEachHistory(Consumer<Case> check) {

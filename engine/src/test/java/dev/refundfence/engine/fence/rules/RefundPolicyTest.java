@@ -3,7 +3,7 @@ package dev.refundfence.engine.fence.rules;
 import static dev.refundfence.provider.ProviderContract.Resend.EXECUTES_FAILED_AGAIN;
 import static dev.refundfence.provider.ProviderContract.Resend.NO_KEY;
 import static dev.refundfence.provider.ProviderContract.Resend.NO_PROMISE;
-import static dev.refundfence.provider.ProviderContract.Resend.REPLAYS_EVERY_ANSWER;
+import static dev.refundfence.provider.ProviderContract.Resend.REPLAYS_EVERY_RESPONSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.fence.rules.Decision.Reschedule;
@@ -92,7 +92,7 @@ class RefundPolicyTest {
     private static ProviderContract contract(String name) {
         return switch (name) {
             case "usual" -> Contracts.USUAL;
-            case "every" -> Contracts.resending(REPLAYS_EVERY_ANSWER);
+            case "every" -> Contracts.resending(REPLAYS_EVERY_RESPONSE);
             case "again" -> Contracts.resending(EXECUTES_FAILED_AGAIN);
             case "nothing" -> Contracts.resending(NO_PROMISE);
             case "keyless" ->
@@ -101,7 +101,7 @@ class RefundPolicyTest {
             case "by-id" -> Contracts.BY_ID_ONLY;
             case "mute" ->
                 Contracts.resending(ProviderContract.Resend.NO_PROMISE).with(ProviderContract.LookupPromise.NONE);
-            case "blind" -> Contracts.WITHOUT_LOOK_UP;
+            case "blind" -> Contracts.WITHOUT_LOOKUP;
             default -> throw new IllegalArgumentException("no such contract: " + name);
         };
     }
@@ -115,8 +115,8 @@ class RefundPolicyTest {
             case "replayed" -> new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, true);
             case "for_dispute" -> new Declined("charge_disputed", ReviewReason.PAYMENT_DISPUTED, false);
             case "for_now" -> new Declined("wrong_account", ReviewReason.FIX_AND_RESEND, false);
-            case "reversal" -> new Declined("transfer_already_reversed", ReviewReason.REVERSAL_REFUSED, false);
-            case "unclear" -> new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false);
+            case "reversal" -> new Declined("transfer_already_reversed", ReviewReason.REVERSAL_DECLINED, false);
+            case "unclear" -> new Declined("new_code", ReviewReason.DECLINE_UNCLEAR, false);
             case "queued" -> new Pending("re_1", "queued", true);
             case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);
             case "declined" -> new Declined("card_closed");
@@ -127,7 +127,7 @@ class RefundPolicyTest {
             case "lost" -> new NotSent(StopReason.DISPUTE_LOST);
             case "duplicate" -> new NotSent(StopReason.POSSIBLE_DUPLICATE);
             case "exceeds" -> new NotSent(StopReason.EXCEEDS_REFUNDABLE);
-            case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS);
+            case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_MISMATCH);
             case "less" -> new NotSent(StopReason.CAPTURED_LESS);
             case "unsupported" -> new NotSent(StopReason.PAYMENT_UNSUPPORTED);
             case "failed_early" -> new Failed("re_1", "early", ReviewReason.NOT_CAPTURED);
@@ -160,7 +160,7 @@ class RefundPolicyTest {
     @ParameterizedTest
     @CsvSource({
         "not_sent, 'claim-send 0, claim-send 899990, claim-send 900000'",
-        "not_found, 'claim-send 0, claim-send 899990, look-up 900000 not_found'"
+        "not_found, 'claim-send 0, claim-send 899990, lookup 900000 not_found'"
     })
     void pause_uses_up_none_of_the_time_for_trying(String heard, String history) {
         CallHistory told = CallHistory.of(history);
@@ -179,7 +179,7 @@ class RefundPolicyTest {
         "send 0 not_sent, REPLAYS_ACCEPTED, false",
         "claim-send 0, REPLAYS_ACCEPTED, false",
         "send 0 declined, REPLAYS_ACCEPTED, false",
-        "send 0 declined, REPLAYS_EVERY_ANSWER, true"
+        "send 0 declined, REPLAYS_EVERY_RESPONSE, true"
     })
     void a_key_is_too_old_when_its_window_ends_and_a_send_is_in_doubt(String history, Resend resend, boolean inDoubt) {
         ProviderContract contract = Contracts.resending(resend);

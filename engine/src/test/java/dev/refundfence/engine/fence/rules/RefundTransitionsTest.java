@@ -27,7 +27,7 @@ class RefundTransitionsTest {
 
     @ParameterizedTest
     @EnumSource(RefundState.class)
-    void whatever_has_no_row_is_refused_by_state_and_cause(RefundState from) {
+    void whatever_has_no_row_is_rejected_by_state_and_cause(RefundState from) {
         for (TransitionCause cause : TransitionCause.values()) {
             if (rows().stream().noneMatch(row -> row.from() == from && row.cause() == cause)) {
                 assertThatThrownBy(() -> RefundTransitions.require(from, cause))

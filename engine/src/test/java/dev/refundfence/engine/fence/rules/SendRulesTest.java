@@ -8,7 +8,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.contracts.Archetype;
-import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.engine.types.BeginCallResult.Rejected;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
@@ -51,11 +51,11 @@ class SendRulesTest {
             unapproved, proposal, disputed | NOT_APPROVED            | APPROVAL
             proposal, disputed             | DECISION_UNAPPROVED     | DISPUTED
             disputed, hint 5               | DISPUTED                | DISPUTED
-            transfer 5                     | OTHER_MONEY_UNCONFIRMED |
-            hint 5                         | OTHER_MONEY_UNCONFIRMED |
-            hint 5, dashboard 80           | OTHER_MONEY_UNCONFIRMED |
-            contradicted                   | OTHER_MONEY_UNCONFIRMED |
-            other under way                | OTHER_MONEY_UNCONFIRMED |
+            transfer 5                     | EXTERNAL_MONEY_UNCONFIRMED |
+            hint 5                         | EXTERNAL_MONEY_UNCONFIRMED |
+            hint 5, dashboard 80           | EXTERNAL_MONEY_UNCONFIRMED |
+            contradicted                   | EXTERNAL_MONEY_UNCONFIRMED |
+            other under way                | EXTERNAL_MONEY_UNCONFIRMED |
             dashboard 80                   | EXCEEDS_REFUNDABLE      |
             dashboard 80, seen 80          | EXCEEDS_REFUNDABLE      |
             dashboard 14                   |                         |
@@ -70,9 +70,9 @@ class SendRulesTest {
         SendFacts send =
                 facts(facts, new PaymentRead.Described(CAPTURED, null, false, RefundCoverage.EXPLAINED), Set.of());
 
-        Refused refusal = SendRules.findReasonToStop(send);
+        Rejected rejection = SendRules.findReasonToStop(send);
 
-        assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
+        assertThat(rejection == null ? null : rejection.reason()).isEqualTo(reason);
         assertThat(SendRules.findHold(
                         books(facts),
                         send.refund().history(),
@@ -88,8 +88,8 @@ class SendRulesTest {
             101 | nothing                    |                     |
                 | nothing                    |                     | UNREACHABLE
                 | disputed                   |                     | DISPUTED
-            100 | USD                        |                     | PAYMENT_CURRENCY_DIFFERS
-            100 | USD, disputed              | CAPTURED_LESS       | PAYMENT_CURRENCY_DIFFERS
+            100 | USD                        |                     | PAYMENT_CURRENCY_MISMATCH
+            100 | USD, disputed              | CAPTURED_LESS       | PAYMENT_CURRENCY_MISMATCH
             100 | USD, paused                |                     | PAUSED
             100 | disputed                   |                     | DISPUTED
             100 | open at provider           | DISPUTED            | DISPUTED
@@ -110,7 +110,7 @@ class SendRulesTest {
                 ? RefundCoverage.CONTAINS_THIS_REFUND
                 : facts.contains("unexplained") ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
         PaymentRead answer = captured == null
-                ? new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("timeout"))
+                ? new PaymentRead.NoResponse(new ProviderOutcome.NotSent("timeout"))
                 : new PaymentRead.Described(
                         new Money(captured, facts.contains("USD") ? "USD" : "EUR"),
                         facts.contains("seller") ? "a seller has the money" : null,
@@ -119,16 +119,16 @@ class SendRulesTest {
                         null,
                         facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
-        Refused refusal =
+        Rejected rejection =
                 SendRules.findReasonToStop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
 
-        assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
+        assertThat(rejection == null ? null : rejection.reason()).isEqualTo(reason);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             nothing          | []
-            disputed, hint 5 | [DISPUTED, OTHER_MONEY_UNCONFIRMED]
+            disputed, hint 5 | [DISPUTED, EXTERNAL_MONEY_UNCONFIRMED]
             dashboard 15     | [POSSIBLE_DUPLICATE]
             lost 100         | [DISPUTE_LOST, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE]
             """)
@@ -136,12 +136,12 @@ class SendRulesTest {
         PayoutFacts payout = payout(List.of(known.split(", ")), PaymentRead.NOT_READ, Set.of());
 
         assertThat(SendRules.findReasonsToStop(payout).stream()
-                        .map(Refused::reason)
+                        .map(Rejected::reason)
                         .toList())
                 .hasToString(reasons);
     }
 
-    /** The provider has no look-up, and remembers a key for a month. */
+    /** The provider has no lookup, and remembers a key for a month. */
     private static SendFacts facts(List<String> facts, PaymentRead read, Set<StopReason> overruled) {
         Instant longAgo = NOW.minus(Duration.ofDays(60));
         boolean wasSent = facts.contains("old key");

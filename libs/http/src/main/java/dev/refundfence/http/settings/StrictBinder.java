@@ -16,39 +16,39 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.core.ResolvableType;
 
 /**
- * Binds settings and collects all errors, whereas Spring's own binding stops at the first. It also refuses values that Spring would
+ * Binds settings and collects all errors, whereas Spring's own binding stops at the first. It also rejects values that Spring would
  * misread: {@code max-in-flight=3600} would be 3.6 seconds. No error quotes a value, which may be a misplaced secret. Not thread-safe.
  */
 public final class StrictBinder {
 
     private final Binder settings;
     private final List<String> errors = new ArrayList<>();
-    private final List<ConfigurationPropertyName> refused = new ArrayList<>();
+    private final List<ConfigurationPropertyName> rejected = new ArrayList<>();
     private Iterable<ConfigurationPropertySource> sources = List.of();
 
     public StrictBinder(Binder settings) {
         this.settings = settings;
     }
 
-    /** Binds a record. A setting that is refused keeps its default, so that the others can still be validated. */
+    /** Binds a record. A setting that is rejected keeps its default, so that the others can still be validated. */
     public <T> T bind(String prefix, Class<T> type) {
         return settings.bindOrCreate(prefix, Bindable.of(type), new ValueCheck());
     }
 
-    /** Binds one value or a map; null if it is not set or is refused. */
+    /** Binds one value or a map; null if it is not set or is rejected. */
     public <T> @Nullable T bindOrNull(String key, Bindable<T> target) {
         return settings.bind(key, target, new ValueCheck()).orElse(null);
     }
 
     /** After binding: adds an error for each key under {@code known}'s prefix that nothing reads. */
-    public void refuseUnknown(KnownSettings known) {
-        errors.addAll(new UnknownSettings(known, sources).describe(name -> true, refused));
+    public void rejectUnknown(KnownSettings known) {
+        errors.addAll(new UnknownSettings(known, sources).describe(name -> true, rejected));
     }
 
     /** Likewise, but only for the keys under {@code group}, such as {@code refunds.db}. */
-    public void refuseUnknown(KnownSettings known, String group) {
+    public void rejectUnknown(KnownSettings known, String group) {
         errors.addAll(new UnknownSettings(known, sources)
-                .describe(ConfigurationPropertyName.of(group)::isAncestorOf, refused));
+                .describe(ConfigurationPropertyName.of(group)::isAncestorOf, rejected));
     }
 
     /** The errors so far. Each begins with its key and says the fix. */
@@ -94,7 +94,7 @@ public final class StrictBinder {
                 sources = context.getSources();
             }
             if (isMisread(name, target.getType())) {
-                refuse(name, target);
+                reject(name, target);
                 return null;
             }
             return target;
@@ -139,16 +139,16 @@ public final class StrictBinder {
         @Override
         public @Nullable Object onFailure(
                 ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
-            refuse(name, target);
+            reject(name, target);
             return null;
         }
 
-        private void refuse(ConfigurationPropertyName name, Bindable<?> target) {
-            // A refused entry leaves a gap in its list, which is no second error.
-            if (refused.stream().noneMatch(name::isAncestorOf)) {
+        private void reject(ConfigurationPropertyName name, Bindable<?> target) {
+            // A rejected entry leaves a gap in its list, which is no second error.
+            if (rejected.stream().noneMatch(name::isAncestorOf)) {
                 errors.add(typeError(name, target));
             }
-            refused.add(name);
+            rejected.add(name);
         }
     }
 }

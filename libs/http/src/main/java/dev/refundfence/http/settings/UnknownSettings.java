@@ -27,7 +27,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * Finds the settings that would have no effect, such as {@code refunds.approvals.above.EUR} for {@code refunds.approval.above.EUR}. It binds
  * each source alone and notes which of its names Spring has read, so a setting that another source overrides still counts as known.
  *
- * <p>Spring's {@code NoUnboundElementsBindHandler} cannot check the environment: it would refuse {@code REFUNDS_SWEEP_EVERY}, which Spring
+ * <p>Spring's {@code NoUnboundElementsBindHandler} cannot check the environment: it would reject {@code REFUNDS_SWEEP_EVERY}, which Spring
  * does read.
  */
 final class UnknownSettings {
@@ -48,10 +48,10 @@ final class UnknownSettings {
                 .toList();
     }
 
-    /** One error for each unknown name that is {@code isChecked}, except for names at or under {@code alreadyRefused}. */
+    /** One error for each unknown name that is {@code isChecked}, except for names at or under {@code alreadyRejected}. */
     List<String> describe(
-            Predicate<ConfigurationPropertyName> isChecked, List<ConfigurationPropertyName> alreadyRefused) {
-        List<ConfigurationPropertyName> skipped = new ArrayList<>(alreadyRefused);
+            Predicate<ConfigurationPropertyName> isChecked, List<ConfigurationPropertyName> alreadyRejected) {
+        List<ConfigurationPropertyName> skipped = new ArrayList<>(alreadyRejected);
         known.uncheckedGroups().forEach(group -> skipped.add(nameOf(group)));
         List<String> errors = new ArrayList<>();
         for (IterableConfigurationPropertySource source : sources) {

@@ -1,4 +1,4 @@
-/** Reads the settings of the application and of the ledger, and refuses those that would have no effect. */
+/** Reads the settings of the application and of the ledger, and rejects those that would have no effect. */
 @NullMarked
 package dev.refundfence.http.settings;
 

@@ -15,7 +15,7 @@ class WebhookTest {
     @ValueSource(
             strings = {"", "hook", "ftp://a/hook", "http:///hook", "http://user:pw@a/hook", "http://a/h#b", "http://a b"
             })
-    void invalid_address_is_refused_without_being_printed(String url) {
+    void invalid_address_is_rejected_without_being_printed(String url) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Webhook.parseAddress(url))
                 .withMessage("must be an http or https address without user and fragment");

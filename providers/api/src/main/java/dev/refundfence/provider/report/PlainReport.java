@@ -36,7 +36,7 @@ public final class PlainReport extends Report {
                 parseStatus(row));
     }
 
-    /** The chargeback statuses are refused, because this format has no column that could say which payment was charged back. */
+    /** The chargeback statuses are rejected, because this format has no column that could say which payment was charged back. */
     private static Status parseStatus(CsvRow row) {
         return Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED)
                 .filter(status -> status.word().equals(row.text("status")))

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the cells of settlement files. Only the provider's own notation is accepted. An amount may lack trailing zeros, but a comma in it
- * is refused, because it may be a decimal or a thousands separator. An invalid value throws {@link IllegalArgumentException}.
+ * is rejected, because it may be a decimal or a thousands separator. An invalid value throws {@link IllegalArgumentException}.
  */
 public final class ReportCells {
 

@@ -27,7 +27,7 @@ final class AdyenAmounts {
         }
     }
 
-    /** The {@code amount} field of a reply or an event; null unless it is above zero and exact in a known currency. */
+    /** The {@code amount} field of a response or an event; null unless it is above zero and exact in a known currency. */
     static @Nullable Money fromWire(Json holder) {
         Long wire = holder.number("amount", "value");
         String currency = holder.string("amount", "currency");

@@ -9,9 +9,9 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Ignored;
@@ -177,12 +177,12 @@ record AdyenEvent(Json item) {
     }
 
     private ProviderEvent withReasonAndHint(ProviderEvent event, @Nullable PaymentHint hint) {
-        Reply reply = event.reply().withReason(item.string("reason"));
+        Response response = event.response().withReason(item.string("reason"));
         return new ProviderEvent(
                 event.id(),
                 event.refundRef(),
                 event.outcomeFor(),
-                hint == null ? reply : reply.with(hint),
+                hint == null ? response : response.with(hint),
                 event.refund());
     }
 
@@ -190,11 +190,11 @@ record AdyenEvent(Json item) {
         ParsedRefund refund = parseRefund(
                 item.string("pspReference") + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
-            // If our refund is refused as already refunded, disputed or too large, money may have left the payment
-            // unknown to us, so attach a hint. A refusal of somebody else's refund gets none, because our own earlier
+            // If our refund is rejected as already refunded, disputed or too large, money may have left the payment
+            // unknown to us, so attach a hint. A rejection of somebody else's refund gets none, because our own earlier
             // refund is its likely cause.
             PaymentHint earlierRefundHint = status == Status.FAILED && providerKey() != null
-                    ? refusal().hint(refund.providerPaymentId())
+                    ? rejection().hint(refund.providerPaymentId())
                     : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event = refund.toEvent(
@@ -211,7 +211,7 @@ record AdyenEvent(Json item) {
                         eventId(),
                         new ProviderEvent.RefundRef(providerKey(), item.string("pspReference")),
                         send -> new Unknown("unreadable_event: amount"),
-                        new Reply("unreadable_event", null, excerptToStore()),
+                        new Response("unreadable_event", null, excerptToStore()),
                         new ReportedRefund(
                                 item.string("pspReference"),
                                 List.of(item.string("originalReference")),
@@ -228,7 +228,7 @@ record AdyenEvent(Json item) {
         var about = providerKey() == null
                 ? new ProviderEvent.RefundRef(null, item.string("pspReference"))
                 : event.refundRef();
-        return new ProviderEvent(event.id(), about, event.outcomeFor(), event.reply(), event.refund());
+        return new ProviderEvent(event.id(), about, event.outcomeFor(), event.response(), event.refund());
     }
 
     /**
@@ -254,7 +254,7 @@ record AdyenEvent(Json item) {
                     // ignored as a late event. Return Unknown instead, so that the reversal is not overlooked.
                     return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
                 },
-                event.reply().withReason(item.string("reason")).with(hintThatStopsRefunds(named))));
+                event.response().withReason(item.string("reason")).with(hintThatStopsRefunds(named))));
     }
 
     private boolean isPaidAfterFailure() {
@@ -273,16 +273,16 @@ record AdyenEvent(Json item) {
         if (amount == null || !isPspReference(id) || !isPspReference(payment)) {
             return null;
         }
-        boolean isRefusal = status == Status.FAILED && item.scalar("success").equals("false");
-        return isRefusal
+        boolean isRejection = status == Status.FAILED && item.scalar("success").equals("false");
+        return isRejection
                 ? new ParsedRefund(
                         id,
                         providerKey(),
                         payment,
                         amount,
                         status,
-                        refusal().code(),
-                        refusal().reviewReason())
+                        rejection().code(),
+                        rejection().reviewReason())
                 : new ParsedRefund(
                         id,
                         providerKey(),
@@ -293,8 +293,8 @@ record AdyenEvent(Json item) {
     }
 
     // The field "reason" is not signed. Only the webhook's basic authentication protects it.
-    private AdyenRefusal refusal() {
-        return AdyenRefusal.of(item.string("reason"));
+    private AdyenDecline rejection() {
+        return AdyenDecline.of(item.string("reason"));
     }
 
     /** A later event of a dispute may not name its payment. The application then takes that from another event of the same dispute. */

@@ -12,8 +12,8 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
@@ -38,10 +38,10 @@ final class AdyenGateway extends HttpGateway {
      * Error codes for an unknown payment and for the wrong mode (test or live). The refund goes to review instead of failing, or one wrong
      * setting would fail every refund.
      */
-    private static final Set<String> FIXABLE_REFUSAL_CODES = Set.of("167", "906");
+    private static final Set<String> FIXABLE_REJECTION_CODES = Set.of("167", "906");
 
     /** Error codes for missing or wrong line items (113 to 115), an invalid amount and an unsupported currency. */
-    private static final Set<String> FINAL_REFUSAL_CODES = Set.of("113", "114", "115", "137", "138");
+    private static final Set<String> FINAL_REJECTION_CODES = Set.of("113", "114", "115", "137", "138");
 
     private static final int MAX_REFERENCE_LENGTH = 80;
 
@@ -105,7 +105,8 @@ final class AdyenGateway extends HttpGateway {
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "refund-fence");
         return ProviderResult.fromHttp(
-                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> sendResult(send, reply));
+                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)),
+                response -> sendResult(send, response));
     }
 
     /**
@@ -117,8 +118,8 @@ final class AdyenGateway extends HttpGateway {
         return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
     }
 
-    private static ProviderResult sendResult(SendRequest send, Replied reply) {
-        Json body = Json.parse(reply.body());
+    private static ProviderResult sendResult(SendRequest send, Replied response) {
+        Json body = Json.parse(response.body());
         String evidence = body.extract(
                 "status",
                 "pspReference",
@@ -128,8 +129,9 @@ final class AdyenGateway extends HttpGateway {
                 "errorCode",
                 "errorType");
         Money amount = AdyenAmounts.fromWire(body);
-        if (reply.status() / 100 != 2 || !invalidField(body).isEmpty()) {
-            return new ProviderResult(errorOutcome(reply, body), new Reply("http_" + reply.status(), null, evidence))
+        if (response.status() / 100 != 2 || !invalidField(body).isEmpty()) {
+            return new ProviderResult(
+                            errorOutcome(response, body), new Response("http_" + response.status(), null, evidence))
                     .withReason(body.string("message"));
         }
         // "received" is only pending, because Adyen has checked neither the balance nor the capture yet.
@@ -144,28 +146,28 @@ final class AdyenGateway extends HttpGateway {
                 .toResult(send, evidence);
     }
 
-    private static ProviderOutcome errorOutcome(Replied reply, Json body) {
+    private static ProviderOutcome errorOutcome(Replied response, Json body) {
         String code = body.string("errorCode");
-        int status = reply.status();
+        int status = response.status();
         if (!code.matches("[0-9_]{1,20}")) {
             return status / 100 == 2 ? Unknown.unreadable(invalidField(body)) : new Unknown("http_" + status);
         }
         var unknown = new Unknown("http_" + status + "_" + code);
         if (UNKNOWN_OUTCOME_CODES.contains(code)
-                || "true".equalsIgnoreCase(reply.headers().get("transient-error"))) {
+                || "true".equalsIgnoreCase(response.headers().get("transient-error"))) {
             return unknown;
         }
         String type = body.string("errorType");
-        if (FIXABLE_REFUSAL_CODES.contains(code) && Set.of(400, 403, 422).contains(status)) {
+        if (FIXABLE_REJECTION_CODES.contains(code) && Set.of(400, 403, 422).contains(status)) {
             return new Declined("error_" + code, ReviewReason.FIX_AND_RESEND, false);
         }
         if ((status == 401 || status == 403) && type.equals("security")) {
-            return new NotSent(StopReason.CREDENTIALS_REFUSED);
+            return new NotSent(StopReason.CREDENTIALS_REJECTED);
         }
         return (status == 400 || status == 422) && type.equals("validation")
                 ? new Declined(
                         "error_" + code,
-                        FINAL_REFUSAL_CODES.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR,
+                        FINAL_REJECTION_CODES.contains(code) ? null : ReviewReason.DECLINE_UNCLEAR,
                         false)
                 : unknown;
     }

@@ -23,8 +23,9 @@ public final class AdyenProvider extends BuiltInProvider {
 
     private static final URI TEST_BASE_URL = URI.create("https://checkout-test.adyen.com");
 
-    // Adyen has no API to look a refund up. After a lost reply we can only resend, and only a webhook says whether the
-    // refund was paid, so a correctly signed webhook is believed without a look-up.
+    // Adyen has no API to look a refund up. After a lost response we can only resend, and only a webhook says whether
+    // the
+    // refund was paid, so a correctly signed webhook is believed without a lookup.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(
                     Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofDays(7), Resend.REPLAYS_ACCEPTED))

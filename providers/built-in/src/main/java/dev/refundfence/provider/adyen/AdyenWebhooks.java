@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reads Adyen's standard webhooks in JSON. Each item has a signature over some of its fields, and the endpoint's basic authentication
- * covers the rest. Both must be valid, because a webhook alone decides a refund's result: Adyen offers no look-up. Thread-safe.
+ * covers the rest. Both must be valid, because a webhook alone decides a refund's result: Adyen offers no lookup. Thread-safe.
  */
 final class AdyenWebhooks implements WebhookReader {
 

@@ -5,8 +5,8 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a reply or webhook of our wallet ledger: an entry (one debit or refund), a list of entries, an error, or unreadable text. */
+/** The body of a response or webhook of our wallet ledger: an entry (one debit or refund), a list of entries, an error, or unreadable text. */
 record LedgerBody(Json json, String text) {
 
     // The fields that we store as our record of what the ledger said. The wallet's balance is left out as personal
@@ -50,7 +50,7 @@ record LedgerBody(Json json, String text) {
         return event.string("type").startsWith("refund.") ? new LedgerBody(entry, text) : parse("");
     }
 
-    /** When the ledger made this webhook; null for a reply, or if the time is unreadable. */
+    /** When the ledger made this webhook; null for a response, or if the time is unreadable. */
     @Nullable
     Instant eventTime() {
         try {
@@ -97,21 +97,21 @@ record LedgerBody(Json json, String text) {
         return Optional.of(string("next_cursor")).filter(Predicate.not(String::isEmpty));
     }
 
-    Reply toReply(int httpStatus) {
-        return toReply(httpStatus, null);
+    Response toResponse(int httpStatus) {
+        return toResponse(httpStatus, null);
     }
 
-    Reply toReply(int httpStatus, @Nullable PaymentHint hint) {
-        return replyWithDefaultStatus("http_" + httpStatus, hint);
+    Response toResponse(int httpStatus, @Nullable PaymentHint hint) {
+        return responseWithDefaultStatus("http_" + httpStatus, hint);
     }
 
-    Reply toWebhookReply() {
-        return replyWithDefaultStatus("unreadable_event", null);
+    Response toWebhookResponse() {
+        return responseWithDefaultStatus("unreadable_event", null);
     }
 
-    private Reply replyWithDefaultStatus(String defaultStatus, @Nullable PaymentHint hint) {
+    private Response responseWithDefaultStatus(String defaultStatus, @Nullable PaymentHint hint) {
         String status = string("status").isEmpty() ? defaultStatus : string("status");
-        return new Reply(
+        return new Response(
                 Truncate.code(status),
                 refundedAmount(),
                 evidenceText(),

@@ -21,18 +21,19 @@ public final class LedgerContract {
     /** This service and the ledger are in one network, where a connection takes milliseconds or fails. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The ledger handles a request in one short transaction, and gives up waiting for a lock before this time-out. */
+    /** The ledger handles a request in one short transaction, and gives up waiting for a lock before this timeout. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
     // The ledger never forgets an idempotency key. KeyPromise needs a duration, so ten years stand for "for ever".
     private static final Duration KEY_LIFE = Duration.ofDays(3650);
 
-    // The ledger stores its reply to each refund, refusals included, and replays it to a request with the same key and
+    // The ledger stores its response to each refund, rejections included, and replays it to a request with the same key
+    // and
     // body.
-    private static final KeyPromise KEY_PROMISE =
-            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEY_LIFE, Resend.REPLAYS_EVERY_ANSWER);
+    private static final KeyPromise KEY_PROMISE = new KeyPromise(
+            Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEY_LIFE, Resend.REPLAYS_EVERY_RESPONSE);
 
-    // Our idempotency key is also the refund's id at the ledger, so a look-up is one request. The ledger reads its
+    // Our idempotency key is also the refund's id at the ledger, so a lookup is one request. The ledger reads its
     // primary database, so one "not found" is enough. Refunds that we did not send are found by their id, or by listing
     // the refunds of the payment.
     private static final LookupPromise LOOKUP_PROMISE = new LookupPromise(
@@ -46,7 +47,7 @@ public final class LedgerContract {
     // resume later.
     private static final Duration MAX_IN_FLIGHT = Duration.ofMinutes(10);
 
-    // The delays between look-ups of a pending refund. It usually finishes within seconds, so the first delays are
+    // The delays between lookups of a pending refund. It usually finishes within seconds, so the first delays are
     // short.
     private static final List<Duration> POLL_DELAYS = List.of(
             Duration.ofSeconds(1),
@@ -66,7 +67,7 @@ public final class LedgerContract {
     // A rate that a ledger on one small database handles without queueing, with capacity left for its other callers.
     private static final double REQUESTS_PER_SECOND = 100;
 
-    // A look-up must confirm each webhook although it is signed, because that is cheap (false). Partial refunds are
+    // A lookup must confirm each webhook although it is signed, because that is cheap (false). Partial refunds are
     // allowed (true), and every currency has ISO 4217's decimals (the empty map).
     private static final Capabilities CAPABILITIES = new Capabilities(false, true, Map.of());
 

@@ -81,7 +81,7 @@ public final class LedgerGateway extends HttpGateway {
         HttpRequest.Builder refund = signedRequest(refunds, Signable.of("POST", refunds, body, key))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key);
-        return LedgerReplies.sendResult(send, http.exchange(refund, "POST", body));
+        return LedgerResponses.sendResult(send, http.exchange(refund, "POST", body));
     }
 
     @Override
@@ -89,12 +89,12 @@ public final class LedgerGateway extends HttpGateway {
         return switch (way) {
             // The ledger uses our idempotency key as the refund's id, so both ways are the same request.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
-                LedgerReplies.lookUpResult(
+                LedgerResponses.lookupResult(
                         send, get(url("transactions/" + send.providerKey().value())));
             case LIST_BY_PAYMENT -> {
                 String debit = LedgerPayment.of(send.providerPaymentId()).debitId();
                 String list = "debits/" + debit + "/refunds?limit=" + MAX_PAGE_SIZE;
-                yield LedgerReplies.lookUpInList(
+                yield LedgerResponses.lookUpInList(
                         send,
                         contract().lookup().maxRequests(),
                         cursor -> get(url(list
@@ -107,21 +107,23 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return isTxId(providerRefundId)
-                ? LedgerReplies.findByIdResult(providerRefundId, get(url("transactions/" + providerRefundId)))
+                ? LedgerResponses.findByIdResult(providerRefundId, get(url("transactions/" + providerRefundId)))
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
     }
 
-    /** Fetches the debit and lists its refunds. For a debit that is missing, refused or of another wallet, the captured amount is zero. */
+    /** Fetches the debit and lists its refunds. For a debit that is missing, rejected or of another wallet, the captured amount is zero. */
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
-        Replied reply = get(url("transactions/" + payment.debitId())) instanceof Replied any ? any : null;
-        LedgerBody body = LedgerBody.parse(reply == null ? "" : reply.body());
-        LedgerEntry debit = reply != null && reply.status() == 200 ? body.entry() : null;
+        Replied response = get(url("transactions/" + payment.debitId())) instanceof Replied any ? any : null;
+        LedgerBody body = LedgerBody.parse(response == null ? "" : response.body());
+        LedgerEntry debit = response != null && response.status() == 200 ? body.entry() : null;
         if (debit == null
-                ? reply == null || reply.status() != 404 || !body.errorCode().equals("not_found")
+                ? response == null
+                        || response.status() != 404
+                        || !body.errorCode().equals("not_found")
                 : !Money.isCurrency(debit.currency())) {
-            return new PaymentResult(new PaymentRead.NoAnswer(LedgerReplies.debitReadFailure(reply, body)));
+            return new PaymentResult(new PaymentRead.NoResponse(LedgerResponses.debitReadFailure(response, body)));
         }
         if (debit == null
                 || !debit.op().equals("DEBIT")

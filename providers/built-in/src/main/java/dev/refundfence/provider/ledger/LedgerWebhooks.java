@@ -59,7 +59,7 @@ final class LedgerWebhooks implements WebhookReader {
         }
         if (verifiers.stream().anyMatch(verifier -> isSignedBy(verifier, headers, text))) {
             String id = headers.getOrDefault(ID_HEADER, List.of()).getFirst();
-            ProviderEvent event = LedgerReplies.toProviderEvent(id, LedgerBody.ofEvent(text));
+            ProviderEvent event = LedgerResponses.toProviderEvent(id, LedgerBody.ofEvent(text));
             return new Authentic(event == null ? ProviderEvent.unreadable(id, text) : event);
         }
         return new Forged(

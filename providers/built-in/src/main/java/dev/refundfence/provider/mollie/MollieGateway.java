@@ -104,7 +104,7 @@ final class MollieGateway extends HttpGateway {
         HttpRequest.Builder post = request(paymentPath(send.providerPaymentId()) + "/refunds")
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", send.providerKey().value());
-        return MollieReplies.sendResult(send, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
+        return MollieResponses.sendResult(send, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
@@ -115,13 +115,13 @@ final class MollieGateway extends HttpGateway {
                     send,
                     contract().lookup().maxRequests(),
                     from -> get(refundsPagePath(payment, from)),
-                    body -> MollieReplies.parsePage(send, body),
-                    error -> MollieReplies.lookUpResult(send, error));
+                    body -> MollieResponses.parsePage(send, body),
+                    error -> MollieResponses.lookupResult(send, error));
         }
         String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return MollieRefund.ID_PATTERN.matcher(id).matches()
-                ? MollieReplies.lookUpByIdResult(send, get(payment + "/refunds/" + id))
+                ? MollieResponses.lookupByIdResult(send, get(payment + "/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
@@ -130,7 +130,7 @@ final class MollieGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return MollieRefund.ID_PATTERN.matcher(providerRefundId).matches()
-                ? MollieReplies.findInAccountResult(
+                ? MollieResponses.findInAccountResult(
                         providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of Mollie's"), null);
     }
@@ -142,7 +142,7 @@ final class MollieGateway extends HttpGateway {
                 || !MollieRefund.PAYMENT_ID.matcher(presumedPaymentId).matches()) {
             return find(providerRefundId);
         }
-        ProviderResult inPayment = MollieReplies.findInPaymentResult(
+        ProviderResult inPayment = MollieResponses.findInPaymentResult(
                 providerRefundId, get(paymentPath(presumedPaymentId) + "/refunds/" + providerRefundId));
         if (!(inPayment.outcome() instanceof NotFound)) {
             return inPayment;
@@ -237,7 +237,7 @@ final class MollieGateway extends HttpGateway {
                     PaymentRead.Split.NONE,
                     capture);
         } catch (PaymentReadException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent(), total);
+            read = new PaymentRead.NoResponse(missing.notSent(), total);
         }
         return new PaymentResult(read, refunds, disputes, null, limit);
     }
@@ -335,7 +335,7 @@ final class MollieGateway extends HttpGateway {
     }
 
     private Json fetchJson(String path) throws PaymentReadException {
-        return Json.parse(PaymentReadException.requireOkBody(get(path), MollieReplies::readFailure));
+        return Json.parse(PaymentReadException.requireOkBody(get(path), MollieResponses::readFailure));
     }
 
     private HttpResult get(String path) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund in a reply or an event of Mollie's.
+ * A refund in a response or an event of Mollie's.
  *
  * @param createdAt null if unknown
  * @param evidence the fields to store, without the description and the metadata, which may hold personal data
@@ -111,7 +111,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     }
 
     /**
-     * The id with which the next page begins. The link itself is not followed, so that no reply can make us send our
+     * The id with which the next page begins. The link itself is not followed, so that no response can make us send our
      * API key to another host.
      */
     static Optional<String> nextPageStartId(Json page) {

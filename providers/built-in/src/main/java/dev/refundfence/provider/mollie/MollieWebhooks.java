@@ -41,7 +41,7 @@ final class MollieWebhooks implements WebhookReader {
         String text = new String(body, StandardCharsets.UTF_8);
         List<String> signatures = headers.getOrDefault("x-mollie-signature", List.of());
         // A classic webhook names only a payment, which we fetch from Mollie before sending any refund of it anyway. If
-        // we refused the webhook, Mollie would repeat it for a day.
+        // we rejected the webhook, Mollie would repeat it for a day.
         if (signatures.isEmpty() && text.startsWith("id=")) {
             return new Ignored("it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
                     + " shop, and create a next-gen webhook for this address");

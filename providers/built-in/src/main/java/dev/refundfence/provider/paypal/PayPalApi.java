@@ -73,17 +73,17 @@ final class PayPalApi {
                         .header("Content-Type", "application/x-www-form-urlencoded"),
                 "POST",
                 bytes("grant_type=client_credentials"));
-        if (!(result instanceof Replied reply)) {
+        if (!(result instanceof Replied response)) {
             return result;
         }
-        // Return the token request's reply only if PayPal has rejected our credentials or rate. The caller would
-        // mistake any other error for the reply to its own request.
-        if (reply.status() != 200) {
-            return PayPalReplies.rejectionBeforeProcessing(reply) == null
-                    ? new HttpResult.NeverSent("token_http_" + reply.status())
-                    : reply;
+        // Return the token request's response only if PayPal has rejected our credentials or rate. The caller would
+        // mistake any other error for the response to its own request.
+        if (response.status() != 200) {
+            return PayPalResponses.rejectionBeforeProcessing(response) == null
+                    ? new HttpResult.NeverSent("token_http_" + response.status())
+                    : response;
         }
-        Json body = Json.parse(reply.body());
+        Json body = Json.parse(response.body());
         Long seconds = body.number("expires_in");
         if (seconds == null || !body.string("access_token").matches("[!-~]{1,4000}")) {
             return new HttpResult.NeverSent("token_unreadable");
@@ -104,7 +104,7 @@ final class PayPalApi {
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "refund-fence");
         HttpResult result = http.exchange(request, method, bytes(body));
-        if (result instanceof Replied reply && reply.status() == 401) {
+        if (result instanceof Replied response && response.status() == 401) {
             token.compareAndSet(used, null);
         }
         return result;

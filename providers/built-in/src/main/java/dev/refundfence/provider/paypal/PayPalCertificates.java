@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Fetches and keeps the certificates that sign PayPal's webhooks. A webhook names its certificate by a URL, which a forger could choose.
  * So only the certificate's name is taken from that URL, and the certificate is fetched from the configured PayPal API.
  *
- * <p>The certificate is trusted because that API has served it, like every reply about a refund. Its chain is not checked: PayPal serves
+ * <p>The certificate is trusted because that API has served it, like every response about a refund. Its chain is not checked: PayPal serves
  * it without the intermediate certificate, which changes over the years. Thread-safe.
  */
 final class PayPalCertificates {
@@ -84,13 +84,14 @@ final class PayPalCertificates {
     }
 
     private @Nullable X509Certificate fetch(String name) {
-        if (!(http.exchange(settings.request(CERTS_PATH + name), "GET", new byte[0]) instanceof Replied reply)
-                || reply.status() != 200) {
+        if (!(http.exchange(settings.request(CERTS_PATH + name), "GET", new byte[0]) instanceof Replied response)
+                || response.status() != 200) {
             return null;
         }
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(reply.body().getBytes(StandardCharsets.UTF_8)));
+                    .generateCertificate(
+                            new ByteArrayInputStream(response.body().getBytes(StandardCharsets.UTF_8)));
         } catch (CertificateException unreadable) {
             return null;
         }

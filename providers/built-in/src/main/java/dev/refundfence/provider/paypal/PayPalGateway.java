@@ -14,7 +14,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.RefundListSearch;
-import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.common.HttpGateway;
@@ -80,7 +80,7 @@ final class PayPalGateway extends HttpGateway {
         if (major.stripTrailingZeros().scale() > decimals) {
             throw new IllegalArgumentException("PayPal cannot express " + send.amount());
         }
-        // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also
+        // PayPal rejects a repeated invoice id, which guards against a double refund. The order number alone would also
         // block that order's second partial refund, so the start of our idempotency key is appended.
         String key = send.providerKey().value();
         String invoiceId = labels.orderNumber().isEmpty()
@@ -100,10 +100,10 @@ final class PayPalGateway extends HttpGateway {
     public ProviderResult send(SendRequest send) {
         HttpRequest.Builder post = settings.request(capturePath(send.providerPaymentId()) + "/refund")
                 .header("PayPal-Request-Id", send.providerKey().value())
-                // Without this header, PayPal's reply has no amount.
+                // Without this header, PayPal's response has no amount.
                 .header("Prefer", "return=representation");
         String body = storedRequest(send);
-        return PayPalReplies.sendResult(send, api.post(post, body));
+        return PayPalResponses.sendResult(send, api.post(post, body));
     }
 
     @Override
@@ -114,14 +114,14 @@ final class PayPalGateway extends HttpGateway {
         String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return PayPalRefund.ID_PATTERN.matcher(id).matches()
-                ? PayPalReplies.lookUpResult(send, api.get("/v2/payments/refunds/" + id))
+                ? PayPalResponses.lookupResult(send, api.get("/v2/payments/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
     @Override
     public ProviderResult find(String providerRefundId) {
         return PayPalRefund.ID_PATTERN.matcher(providerRefundId).matches()
-                ? PayPalReplies.findResult(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
+                ? PayPalResponses.findResult(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of PayPal's"), null);
     }
 
@@ -129,8 +129,9 @@ final class PayPalGateway extends HttpGateway {
     public FoundPayment findPayment(String id) throws PaymentReadException {
         HttpResult http = api.get(capturePath(id));
         // An order's id has the form of a capture's, so only PayPal can tell which of the two this is.
-        HttpResult asOrder = PayPalReplies.isMissingOrForbidden(http) ? api.get(PayPalPayment.ORDERS_PATH + id) : null;
-        if (asOrder == null || PayPalReplies.isMissingOrForbidden(asOrder)) {
+        HttpResult asOrder =
+                PayPalResponses.isMissingOrForbidden(http) ? api.get(PayPalPayment.ORDERS_PATH + id) : null;
+        if (asOrder == null || PayPalResponses.isMissingOrForbidden(asOrder)) {
             return PayPalPayment.parseFoundPayment(id, http);
         }
         String captureId = PayPalPayment.onlyCaptureOf(id, asOrder);
@@ -153,10 +154,10 @@ final class PayPalGateway extends HttpGateway {
         Set<String> missing = new LinkedHashSet<>(PayPalWebhooks.REQUIRED_EVENTS);
         for (String id : settings.webhookSecrets()) {
             HttpResult http = api.get("/v1/notifications/webhooks/" + URLEncoder.encode(id, StandardCharsets.UTF_8));
-            if (!(http instanceof Replied reply) || reply.status() != 200) {
+            if (!(http instanceof Replied response) || response.status() != 200) {
                 return List.of("PayPal did not show a webhook of webhook-secrets; it must be this application's.");
             }
-            for (Json type : PayPalRefund.items(Json.parse(reply.body()), "event_types")) {
+            for (Json type : PayPalRefund.items(Json.parse(response.body()), "event_types")) {
                 missing.removeIf(name -> List.of(name, "*").contains(type.string("name")));
             }
         }
@@ -171,35 +172,35 @@ final class PayPalGateway extends HttpGateway {
      */
     private ProviderResult lookUpInOrder(SendRequest send) {
         Function<HttpResult, ProviderResult> onError =
-                http -> ProviderResult.fromHttp(http, PayPalReplies::notSentOrUnknownResult);
+                http -> ProviderResult.fromHttp(http, PayPalResponses::notSentOrUnknownResult);
         HttpResult http = api.get(capturePath(send.providerPaymentId()));
-        Json capture = Json.parse(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
+        Json capture = Json.parse(http instanceof Replied response && response.status() == 200 ? response.body() : "");
         if (!capture.string("id").equals(send.providerPaymentId())) {
             return onError.apply(http);
         }
         String path = PayPalPayment.orderPath(capture);
         if (path == null) {
-            return lookUpImpossible(capture, "the capture has no order, and only an order lists refunds at PayPal");
+            return lookupImpossible(capture, "the capture has no order, and only an order lists refunds at PayPal");
         }
         HttpResult listed = api.get(path);
-        return PayPalReplies.isMissingOrForbidden(listed)
-                ? lookUpImpossible(capture, "PayPal does not show the capture's order, and only an order lists refunds")
+        return PayPalResponses.isMissingOrForbidden(listed)
+                ? lookupImpossible(capture, "PayPal does not show the capture's order, and only an order lists refunds")
                 : RefundListSearch.search(send, 1, first -> listed, body -> parsePage(send, Json.parse(body)), onError);
     }
 
-    private static ProviderResult lookUpImpossible(Json capture, String why) {
+    private static ProviderResult lookupImpossible(Json capture, String why) {
         return new ProviderResult(
-                new NotSent(StopReason.NO_LOOK_UP, why, null),
-                new Reply("no_order", null, capture.extract("id", "status")));
+                new NotSent(StopReason.NO_LOOKUP, why, null),
+                new Response("no_order", null, capture.extract("id", "status")));
     }
 
     private static RefundListSearch.Page parsePage(SendRequest send, Json body) {
         List<PayPalRefund> refunds = PayPalRefund.parseFromOrder(body, send.providerPaymentId(), send.providerKey());
-        var reply = new Reply("listed", null, body.extract("id", "status"));
+        var response = new Response("listed", null, body.extract("id", "status"));
         return refunds == null
-                ? RefundListSearch.Page.unreadable(reply, "purchase_units.payments")
+                ? RefundListSearch.Page.unreadable(response, "purchase_units.payments")
                 : new RefundListSearch.Page(
-                        reply,
+                        response,
                         refunds.stream()
                                 .map(refund ->
                                         refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))

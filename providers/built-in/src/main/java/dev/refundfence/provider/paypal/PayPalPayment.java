@@ -65,7 +65,7 @@ final class PayPalPayment {
         try {
             read = assessCapture(fetch(capturePath, "capture"));
         } catch (PaymentReadException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent(), refundedTotalHint);
+            read = new PaymentRead.NoResponse(missing.notSent(), refundedTotalHint);
         }
         return new PaymentResult(read, refunds, disputes);
     }
@@ -83,7 +83,7 @@ final class PayPalPayment {
         return new FoundPayment(id, capturedAmount(id, capture), isUntouched ? 0L : null);
     }
 
-    /** The id of the order's only capture, leaving out declined and failed ones. Refuses an order with none or several. */
+    /** The id of the order's only capture, leaving out declined and failed ones. Rejects an order with none or several. */
     static String onlyCaptureOf(String orderId, HttpResult http) throws PaymentReadException {
         Json order = parseOkBody(http, "order");
         List<String> ids = PayPalRefund.items(order, "purchase_units").stream()
@@ -195,7 +195,7 @@ final class PayPalPayment {
     /** The capture's refunds in the PayPal order at that path; null if the path is null, or PayPal does not show the order to us. */
     private @Nullable List<PayPalRefund> fetchRefundsInOrder(@Nullable String order) throws PaymentReadException {
         HttpResult http = order == null ? null : api.get(order);
-        return http == null || PayPalReplies.isMissingOrForbidden(http)
+        return http == null || PayPalResponses.isMissingOrForbidden(http)
                 ? null
                 : requireField(
                         PayPalRefund.parseFromOrder(parseOkBody(http, "order"), query.providerPaymentId(), query.key()),
@@ -215,7 +215,7 @@ final class PayPalPayment {
         for (String id : unlisted) {
             HttpResult http =
                     PayPalRefund.ID_PATTERN.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
-            if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
+            if (http != null && !PayPalResponses.isMissingOrForbidden(http)) {
                 Json body = parseOkBody(http, "refund");
                 PayPalRefund refund = requireField(
                         PayPalRefund.parse(body, query.providerPaymentId()),
@@ -313,6 +313,6 @@ final class PayPalPayment {
 
     private static Json parseOkBody(HttpResult http, String resource) throws PaymentReadException {
         return Json.parse(
-                PaymentReadException.requireOkBody(http, reply -> PayPalReplies.readFailure(reply, resource)));
+                PaymentReadException.requireOkBody(http, response -> PayPalResponses.readFailure(response, resource)));
     }
 }

@@ -7,8 +7,8 @@ import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund in a reply or a webhook of PayPal's. Webhooks may have the shape of version 1 of the API, whose fields have
+ * A refund in a response or a webhook of PayPal's. Webhooks may have the shape of version 1 of the API, whose fields have
  * other names.
  *
  * @param captureRefundedTotal all that was refunded of the capture, at least up to and including this refund; null if PayPal does not
@@ -183,16 +183,17 @@ record PayPalRefund(
         return withHintOfOtherRefunds(parsed.toEvent(eventId, evidence));
     }
 
-    ProviderEvent toLookUpEvent() {
+    ProviderEvent toLookupEvent() {
         return withHintOfOtherRefunds(toListEvent());
     }
 
-    /** Interprets this refund as PayPal's reply to our sending or looking up the refund {@code send}. */
+    /** Interprets this refund as PayPal's response to our sending or looking up the refund {@code send}. */
     ProviderResult toResult(SendRequest send) {
         ProviderResult result = parsed.toResult(send, evidence);
         return result.outcome().namedRefundId() == null
                 ? result
-                : new ProviderResult(result.outcome(), withHintOfOtherRefunds(Objects.requireNonNull(result.reply())));
+                : new ProviderResult(
+                        result.outcome(), withHintOfOtherRefunds(Objects.requireNonNull(result.response())));
     }
 
     private ProviderEvent withHintOfOtherRefunds(ProviderEvent event) {
@@ -200,16 +201,16 @@ record PayPalRefund(
                 event.id(),
                 event.refundRef(),
                 event.outcomeFor(),
-                withHintOfOtherRefunds(event.reply()),
+                withHintOfOtherRefunds(event.response()),
                 event.refund());
     }
 
-    /** Adds the capture's refunded total to the reply if it exceeds this refund's amount, which shows that there are other refunds. */
-    private Reply withHintOfOtherRefunds(Reply reply) {
+    /** Adds the capture's refunded total to the response if it exceeds this refund's amount, which shows that there are other refunds. */
+    private Response withHintOfOtherRefunds(Response response) {
         return captureRefundedTotal == null
                         || captureRefundedTotal.minor()
                                 <= Objects.requireNonNull(parsed.amount()).minor()
-                ? reply
-                : reply.with(new PaymentHint(List.of(parsed.providerPaymentId()), captureRefundedTotal));
+                ? response
+                : response.with(new PaymentHint(List.of(parsed.providerPaymentId()), captureRefundedTotal));
     }
 }

@@ -7,8 +7,8 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.ReviewReason;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a Stripe reply or event: a refund, a list, an error, or something unreadable. The model classes of Stripe's library are not
+ * The body of a Stripe response or event: a refund, a list, an error, or something unreadable. The model classes of Stripe's library are not
  * used, because they fill in missing fields and are tied to one API version.
  */
 record StripeBody(Json json, String text) {
 
-    // The fields of a refund that we store as evidence of Stripe's reply. The recipient is left out, because that is
-    // personal data. An error's message is stored separately, as the reply's reason.
+    // The fields of a refund that we store as evidence of Stripe's response. The recipient is left out, because that is
+    // personal data. An error's message is stored separately, as the response's reason.
     private static final List<String> EVIDENCE_FIELDS = List.of(
             "id",
             "object",
@@ -309,16 +309,16 @@ record StripeBody(Json json, String text) {
         return Objects.equals(booleanField("has_more"), false);
     }
 
-    Reply toReply(String defaultStatus) {
-        return toReply(defaultStatus, paymentHint());
+    Response toResponse(String defaultStatus) {
+        return toResponse(defaultStatus, paymentHint());
     }
 
-    Reply toReply(String defaultStatus, @Nullable PaymentHint hint) {
+    Response toResponse(String defaultStatus, @Nullable PaymentHint hint) {
         StripeRefund refund = parseRefund();
         String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
-                ? new Reply(status, null, excerptToStore(), null, null, hint, null)
-                : new Reply(
+                ? new Response(status, null, excerptToStore(), null, null, hint, null)
+                : new Response(
                         Truncate.code(status),
                         refund.amount(),
                         excerptToStore(),
@@ -401,7 +401,7 @@ record StripeBody(Json json, String text) {
                 return ReviewReason.PAYMENT_DISPUTED;
             }
             boolean isKnown = reason.equals(status) || KNOWN_FAILURE_REASONS.contains(reason);
-            return mappedStatus() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.REFUSAL_UNCLEAR : null;
+            return mappedStatus() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.DECLINE_UNCLEAR : null;
         }
     }
 

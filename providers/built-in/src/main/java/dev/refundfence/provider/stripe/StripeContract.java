@@ -16,14 +16,15 @@ import java.util.List;
 /** What Stripe's documentation guarantees. {@code docs/providers/stripe.md} names the source of each value. */
 public final class StripeContract {
 
-    // An idempotency key may expire after a day. Stripe stores a reply under the key once the request starts executing,
-    // and not if it is refused before that. So the refusal of a resend does not tell whether the first send made the
+    // An idempotency key may expire after a day. Stripe stores a response under the key once the request starts
+    // executing,
+    // and not if it is rejected before that. So the rejection of a resend does not tell whether the first send made the
     // refund.
     private static final KeyPromise KEY_PROMISE = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofHours(24), Resend.REPLAYS_ACCEPTED);
 
-    // Stripe does not guarantee that lists are current, so a refund is absent only if two look-ups, five minutes apart,
-    // miss it. A look-up reads at most two pages, which hold 200 refunds of one payment.
+    // Stripe does not guarantee that lists are current, so a refund is absent only if two lookups, five minutes apart,
+    // miss it. A lookup reads at most two pages, which hold 200 refunds of one payment.
     private static final LookupPromise LOOKUP_PROMISE = new LookupPromise(
             List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT),
             Duration.ofMinutes(1),

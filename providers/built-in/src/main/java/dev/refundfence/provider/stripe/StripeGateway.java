@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stripe's adapter, for version 1 of its API. Stripe's library is not used to send, because its HTTP client repeats a POST whose
- * connection closed without a reply, and no setting prevents that. Thread-safe.
+ * connection closed without a response, and no setting prevents that. Thread-safe.
  */
 final class StripeGateway extends HttpGateway {
 
@@ -106,7 +106,7 @@ final class StripeGateway extends HttpGateway {
         HttpRequest.Builder post = request(REFUNDS_PATH, stored.version(), stored.seller())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
                 .header("Idempotency-Key", send.providerKey().value());
-        return StripeReplies.sendResult(
+        return StripeResponses.sendResult(
                 send, http.exchange(post, "POST", stored.form().getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -117,7 +117,7 @@ final class StripeGateway extends HttpGateway {
                 String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
                 // Validate the id before it goes into a URL, because an operator may have typed it.
                 yield StripeBody.ID_PATTERN.matcher(id).matches()
-                        ? StripeReplies.lookUpByIdResult(send, get(REFUNDS_PATH + "/" + id, send.seller()))
+                        ? StripeResponses.lookupByIdResult(send, get(REFUNDS_PATH + "/" + id, send.seller()))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // Our idempotency key is only metadata, by which Stripe cannot filter refunds, so list the payment's
@@ -172,8 +172,8 @@ final class StripeGateway extends HttpGateway {
 
     @Override
     public @Nullable Money balance(String currency) {
-        return get("/v1/balance", null) instanceof HttpResult.Replied reply && reply.status() == 200
-                ? StripeBody.parse(reply.body()).availableBalance(currency)
+        return get("/v1/balance", null) instanceof HttpResult.Replied response && response.status() == 200
+                ? StripeBody.parse(response.body()).availableBalance(currency)
                 : null;
     }
 

@@ -89,7 +89,7 @@ final class StripePayments {
         try {
             read = payment.read(query);
         } catch (PaymentReadException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
+            read = new PaymentRead.NoResponse(missing.notSent(), payment.refundedTotalHint);
         }
         Money total = payment.refundedTotal;
         Long refundedMinor = total == null ? null : Math.max(0, total.minor() - payment.releasedMinor);
@@ -105,7 +105,7 @@ final class StripePayments {
             return payment.toFoundPayment(id, found);
         }
         // A later charge may have paid the same payment intent. But a client that sends the failed charge's id
-        // evidently does not know of that success, so refuse the id instead of replacing it by the intent's.
+        // evidently does not know of that success, so reject the id instead of replacing it by the intent's.
         if (found.string("status").equals("failed")) {
             throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
                     + " give the charge that succeeded, or its payment intent (pi_…)");
@@ -141,7 +141,7 @@ final class StripePayments {
     // They get no PaymentHint, because a hint would make the application read this payment again.
     private List<ProviderEvent> listedRefundsAsEvents() {
         return listedRefunds.stream()
-                .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
+                .map(item -> Objects.requireNonNull(StripeResponses.toEvent(item.string("id"), item, null)))
                 .toList();
     }
 
@@ -152,12 +152,12 @@ final class StripePayments {
     static ProviderResult findRefund(
             String id, @Nullable String seller, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS_PATH + "/" + id);
-        ProviderResult result = StripeReplies.findResult(id, http);
-        if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
+        ProviderResult result = StripeResponses.findResult(id, http);
+        if (result.reports().isEmpty() || !(http instanceof Replied response)) {
             return result;
         }
         StripeRefund refund =
-                Objects.requireNonNull(StripeBody.parse(reply.body()).parseRefund());
+                Objects.requireNonNull(StripeBody.parse(response.body()).parseRefund());
         StripePayments payment = new StripePayments(refund.paymentId(), seller, get, maxPages);
         return switch (payment.fetchKindOf(refund, false)) {
             case REFUND ->
@@ -165,12 +165,13 @@ final class StripePayments {
                         ? result
                         : ProviderResult.fromFoundRefund(
                                 id,
-                                StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.refundedTotalHint));
+                                StripeResponses.toEvent(
+                                        id, StripeBody.parse(response.body()), payment.refundedTotalHint));
             case UNCAPTURED_RELEASE -> new ProviderResult(new Failed(id, UNCAPTURED_RELEASE_CATEGORY), null);
             case PRESUMED_RELEASE ->
                 new ProviderResult(new Declined(UNCAPTURED_RELEASE_CATEGORY), null, result.reports());
             // The entry may be just the release of an uncaptured amount. As Unknown, it lowers the payment's refundable
-            // balance only until a later look-up decides that. As a real refund, it would lower the balance for good.
+            // balance only until a later lookup decides that. As a real refund, it would lower the balance for good.
             case UNDETERMINED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
     }
@@ -180,21 +181,21 @@ final class StripePayments {
      * just the release of an uncaptured amount, which is then left out of the refunds that are returned.
      */
     static ProviderResult lookUp(SendRequest send, int maxRequests, Function<String, HttpResult> get) {
-        List<HttpResult> replies = new ArrayList<>();
+        List<HttpResult> responses = new ArrayList<>();
         Function<String, HttpResult> limited = path -> {
-            if (replies.size() == maxRequests) {
+            if (responses.size() == maxRequests) {
                 return new NeverSent("too_many_requests");
             }
-            replies.add(get.apply(path));
-            return replies.getLast();
+            responses.add(get.apply(path));
+            return responses.getLast();
         };
         StripePayments payment = new StripePayments(send.providerPaymentId(), send.seller(), limited, maxRequests);
-        ProviderResult result =
-                StripeReplies.searchRefundList(send, maxRequests, last -> limited.apply(payment.refundsPagePath(last)));
-        if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
+        ProviderResult result = StripeResponses.searchRefundList(
+                send, maxRequests, last -> limited.apply(payment.refundsPagePath(last)));
+        if (result.reports().isEmpty() || !(responses.getLast() instanceof Replied response)) {
             return result;
         }
-        StripeBody page = StripeBody.parse(reply.body());
+        StripeBody page = StripeBody.parse(response.body());
         List<StripeBody> items = page.items();
         StripeRefund oldest =
                 items == null || items.isEmpty() ? null : items.getLast().parseRefund();
@@ -205,7 +206,7 @@ final class StripePayments {
         List<ProviderEvent> others = result.reports().stream()
                 .filter(report -> !report.id().equals(oldest.id()))
                 .toList();
-        return new ProviderResult(result.outcome(), result.reply(), others);
+        return new ProviderResult(result.outcome(), result.response(), others);
     }
 
     private PaymentRead read(PaymentQuery query) throws PaymentReadException {
@@ -417,7 +418,7 @@ final class StripePayments {
 
     // Whether a listed refund of this amount may already have paid the customer what we are about to pay: true if the
     // amounts are equal. Before a manual bank transfer (a query without an idempotency key), a larger refund counts
-    // too, because Stripe refuses an excessive refund but cannot stop a transfer.
+    // too, because Stripe rejects an excessive refund but cannot stop a transfer.
     private static boolean mayAlreadyHavePaidCustomer(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null
@@ -521,7 +522,7 @@ final class StripePayments {
     }
 
     /**
-     * Fetches the payment, but refuses a charge that belongs to a payment intent: registered under both ids, one payment would have two
+     * Fetches the payment, but rejects a charge that belongs to a payment intent: registered under both ids, one payment would have two
      * refundable balances.
      */
     private StripeBody fetchPayment() throws PaymentReadException {
@@ -566,21 +567,21 @@ final class StripePayments {
     /** {@code resources} names what a restricted API key must be allowed to read, for the error message. */
     private StripeBody fetch(String path, String resources) throws PaymentReadException {
         return StripeBody.parse(
-                PaymentReadException.requireOkBody(get.apply(path), reply -> readFailure(reply, resources)));
+                PaymentReadException.requireOkBody(get.apply(path), response -> readFailure(response, resources)));
     }
 
-    private @Nullable NotSent readFailure(Replied reply, String resources) {
-        StripeBody body = StripeBody.parse(reply.body());
-        int status = StripeReplies.hasStripeErrorType(body) ? reply.status() : 0;
-        if (seller != null && StripeReplies.deniesAccessToSeller(reply, body)) {
-            return StripeReplies.sellerDisconnected(seller);
+    private @Nullable NotSent readFailure(Replied response, String resources) {
+        StripeBody body = StripeBody.parse(response.body());
+        int status = StripeResponses.hasStripeErrorType(body) ? response.status() : 0;
+        if (seller != null && StripeResponses.deniesAccessToSeller(response, body)) {
+            return StripeResponses.sellerDisconnected(seller);
         }
         if (status == 401) {
-            return new NotSent(StopReason.CREDENTIALS_REFUSED);
+            return new NotSent(StopReason.CREDENTIALS_REJECTED);
         }
         if (status == 403) {
             return new NotSent(
-                    StopReason.CREDENTIALS_REFUSED,
+                    StopReason.CREDENTIALS_REJECTED,
                     "permission_missing: the API key needs read access to " + resources,
                     null);
         }

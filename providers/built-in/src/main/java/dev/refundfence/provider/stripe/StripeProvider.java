@@ -50,8 +50,8 @@ public final class StripeProvider extends BuiltInProvider {
     }
 
     @Override
-    public boolean isRateLimited(HttpResult.Replied reply) {
-        return StripeReplies.isRateLimited(reply);
+    public boolean isRateLimited(HttpResult.Replied response) {
+        return StripeResponses.isRateLimited(response);
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StripeRequest(String version, @Nullable String seller, String form) {
 
-    /** The version of Stripe's API whose replies we read. A test checks that Stripe's own library has the same. */
+    /** The version of Stripe's API whose responses we read. A test checks that Stripe's own library has the same. */
     static final String API_VERSION = "2026-07-29.dahlia";
 
     /** The metadata field that holds the refund's idempotency key, by which we recognise our own refunds at Stripe. */

@@ -127,7 +127,7 @@ final class StripeWebhooks implements WebhookReader {
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund");
             PaymentHint hint = object.paymentHint();
-            ProviderEvent refund = StripeReplies.toEvent(id, object.selfOrFirstRefundOfCharge(), hint);
+            ProviderEvent refund = StripeResponses.toEvent(id, object.selfOrFirstRefundOfCharge(), hint);
             if (refund != null && aboutRefund) {
                 return new Authentic(refund);
             }

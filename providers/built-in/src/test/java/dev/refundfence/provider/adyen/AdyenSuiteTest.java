@@ -54,7 +54,7 @@ class AdyenSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction reply(RefundCase reported) {
+    protected Reaction response(RefundCase reported) {
         String[] fields = fields(reported);
         return reported == RefundCase.DONE || reported == RefundCase.ENDED
                 ? null
@@ -72,7 +72,7 @@ class AdyenSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusalReply() {
+    protected Reaction rejectionResponse() {
         return answering(422, "{\"status\":422,\"errorCode\":\"137\",\"errorType\":\"validation\"}");
     }
 

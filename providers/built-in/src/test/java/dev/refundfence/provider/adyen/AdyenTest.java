@@ -86,8 +86,8 @@ class AdyenTest {
         "422, 137, validation, false, declined: error_137",
         "422, 167, validation, false, declined: error_167 fix_and_resend",
         "422, 906, validation, false, declined: error_906 fix_and_resend",
-        "422, 999, validation, false, declined: error_999 refusal_unclear",
-        "401, 000, security, false, not sent: credentials_refused",
+        "422, 999, validation, false, declined: error_999 decline_unclear",
+        "401, 000, security, false, not sent: credentials_rejected",
         "500, 905, configuration, false, unknown: http_500_905",
         "422, 999, other, false, unknown: http_422_999"
     })
@@ -117,9 +117,9 @@ class AdyenTest {
         Insufficient in-process funds on account | insufficient_balance | INSUFFICIENT_BALANCE | false
         Transaction hasn't been captured, refund not possible | charge_not_captured | NOT_CAPTURED | false
         The maximum period for this operation has expired | refund_window_expired | | false
-        Modification in different currency than authorisation | refund_refused | REFUSAL_UNCLEAR | false
+        Modification in different currency than authorisation | refund_declined | DECLINE_UNCLEAR | false
         """)
-    void a_refusal_by_webhook_keeps_its_reason_which_decides_what_follows(
+    void a_rejection_by_webhook_keeps_its_reason_which_decides_what_follows(
             String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
         SendRequest send = account.newSendRequest(PAYMENT, TEN);
         String body = adyen.signedEventJson(
@@ -128,8 +128,8 @@ class AdyenTest {
         ProviderEvent event = event(body.replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
 
         assertThat(event.outcomeFor().apply(send)).isEqualTo(new ProviderOutcome.Failed("R1", code, review));
-        assertThat(event.reply().reason()).isEqualTo(reason);
-        assertThat(event.reply().hint() != null).isEqualTo(saysMoneyLeft);
+        assertThat(event.response().reason()).isEqualTo(reason);
+        assertThat(event.response().hint() != null).isEqualTo(saysMoneyLeft);
     }
 
     @ParameterizedTest
@@ -203,7 +203,9 @@ class AdyenTest {
     void a_reversal_without_our_key_is_doubted_and_one_of_another_amount_is_unknown() {
         SendRequest larger = account.newSendRequest(PAYMENT, new Money(3_000, "EUR"));
 
-        assertThat(event(item("order-1", "REFUNDED_REVERSED", "true")).reply().hint())
+        assertThat(event(item("order-1", "REFUNDED_REVERSED", "true"))
+                        .response()
+                        .hint())
                 .isNotNull();
         assertThat(event(item(larger.providerKey().value(), "REFUNDED_REVERSED", "true"))
                         .outcomeFor()
@@ -236,7 +238,7 @@ class AdyenTest {
     }
 
     @Test
-    void one_forged_item_refuses_the_whole_webhook() {
+    void one_forged_item_rejects_the_whole_webhook() {
         String genuine = item("", "REFUND", "true");
         String wrapper = genuine.substring(genuine.indexOf('[') + 1, genuine.lastIndexOf(']'));
 
@@ -249,7 +251,7 @@ class AdyenTest {
 
     @ParameterizedTest
     @CsvSource({"hmacSignature\":\", hmacSignature\":\"x, matches none", "hmacSignature, other, has no signature"})
-    void a_bad_signature_refuses_only_what_we_would_not_ignore(String part, String changed, String cause) {
+    void a_bad_signature_rejects_only_what_we_would_not_ignore(String part, String changed, String cause) {
         assertThat(hear(item("", "REFUND", "true").replace(part, changed)).getFirst())
                 .isInstanceOfSatisfying(
                         Forged.class, forged -> assertThat(forged.why()).contains(cause, "webhook-secrets"));
@@ -271,7 +273,9 @@ class AdyenTest {
 
     @Test
     void an_item_that_is_not_understood_is_stored_whole() {
-        assertThat(event(item("order-1", "VOID_PENDING_REFUND", "true")).reply().payload())
+        assertThat(event(item("order-1", "VOID_PENDING_REFUND", "true"))
+                        .response()
+                        .payload())
                 .contains("\"merchantReference\":\"order-1\"", "additionalData");
     }
 

@@ -6,7 +6,7 @@ import static dev.refundfence.provider.ledger.LedgerSends.entry;
 import static dev.refundfence.provider.ledger.LedgerSends.problem;
 import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutResponse;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The requests that the adapter sends to a raw server, and the outcomes of its replies. */
+/** The requests that the adapter sends to a raw server, and the outcomes of its responses. */
 @Timeout(30)
 class LedgerGatewayTest {
 
@@ -104,7 +104,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_look_up_asks_for_the_entry_under_our_key() throws IOException {
+    void a_lookup_asks_for_the_entry_under_our_key() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             ProviderOutcome outcome = gateway(URI.create(server.address() + "/"))
                     .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -120,7 +120,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_look_up_that_finds_nothing_says_so() throws IOException {
+    void a_lookup_that_finds_nothing_says_so() throws IOException {
         try (RawServer server = new RawServer(answering(404, problem(404, "not_found")))) {
             assertThat(gateway(server.address())
                             .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -130,18 +130,18 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_reply_that_was_cut_is_unknown_and_leaves_no_evidence() throws IOException {
-        try (RawServer server = new RawServer(closingWithoutReply())) {
-            var reply = gateway(server.address()).send(sendRequest(REQUEST));
+    void a_response_that_was_cut_is_unknown_and_leaves_no_evidence() throws IOException {
+        try (RawServer server = new RawServer(closingWithoutResponse())) {
+            var response = gateway(server.address()).send(sendRequest(REQUEST));
 
-            assertThat(reply.outcome()).isEqualTo(new Unknown("connection_lost"));
-            assertThat(reply.reply()).isNull();
+            assertThat(response.outcome()).isEqualTo(new Unknown("connection_lost"));
+            assertThat(response.response()).isNull();
         }
     }
 
     @Test
-    void a_look_up_that_was_cut_is_not_repeated() throws IOException {
-        RawServer server = new RawServer(closingWithoutReply());
+    void a_lookup_that_was_cut_is_not_repeated() throws IOException {
+        RawServer server = new RawServer(closingWithoutResponse());
         ProviderOutcome outcome = gateway(server.address())
                 .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
                 .outcome();
@@ -183,7 +183,7 @@ class LedgerGatewayTest {
     void the_contract_allows_a_resend_and_takes_one_not_found_for_what_it_is() {
         ProviderContract contract = LedgerContract.DEFAULT;
 
-        assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_ANSWER);
+        assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_RESPONSE);
         assertThat(contract.resendWindow()).isGreaterThan(Duration.ofDays(3000));
         assertThat(contract.lookup().ways())
                 .as("outflows without our key are found by their id")
@@ -197,14 +197,14 @@ class LedgerGatewayTest {
     @ValueSource(
             strings = {"ftp://ledger", "ledger", "http:/x", "http://u:p@ledger", "http://ledger?x=1", "http://ledger#x"
             })
-    void an_address_that_cannot_be_called_is_refused(String address) {
+    void an_address_that_cannot_be_called_is_rejected(String address) {
         assertThatThrownBy(() -> gateway(URI.create(address)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("base-url must");
     }
 
     @Test
-    void a_nameless_account_is_refused() {
+    void a_nameless_account_is_rejected() {
         assertThatThrownBy(() -> new ProviderSettings(UNREACHABLE, " ", LedgerContract.DEFAULT, List.of(), Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("account");
@@ -277,7 +277,7 @@ class LedgerGatewayTest {
     @Test
     void a_list_that_cannot_be_read_says_why() throws IOException {
         assertThat(readDebitWhoseListIs(RawServer.answering(502, "")).read())
-                .isEqualTo(new PaymentRead.NoAnswer(new NotSent("its refunds could not be listed: http_502")));
+                .isEqualTo(new PaymentRead.NoResponse(new NotSent("its refunds could not be listed: http_502")));
     }
 
     private static ProviderGateway.PaymentResult readDebitWhoseListIs(Reaction list) throws IOException {

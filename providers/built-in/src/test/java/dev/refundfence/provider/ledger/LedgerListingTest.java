@@ -24,21 +24,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Look-ups in a debit's list. Beyond the contract's page limit the outcome is unknown. */
+/** Lookups in a debit's list. Beyond the contract's page limit the outcome is unknown. */
 @Timeout(30)
 class LedgerListingTest {
 
     private static final int REQUESTS = 3;
     private static final String ANOTHERS = entry("OK", 1500).replace(PROVIDER_KEY.value(), "anothers");
 
-    private record Asked(ProviderResult reply, List<String> requests) {}
+    private record Asked(ProviderResult response, List<String> requests) {}
 
     @Test
-    void the_page_that_shows_ours_ends_the_look_up() throws IOException {
+    void the_page_that_shows_ours_ends_the_lookup() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS), page("x2", ANOTHERS, entry("OK", 1500)), page(null));
 
-        assertThat(asked.reply().outcome()).isEqualTo(new Succeeded(PROVIDER_KEY.value()));
-        assertThat(asked.reply().reply().payload())
+        assertThat(asked.response().outcome()).isEqualTo(new Succeeded(PROVIDER_KEY.value()));
+        assertThat(asked.response().response().payload())
                 .contains(PROVIDER_KEY.value())
                 .doesNotContain("anothers");
         assertThat(asked.requests()).hasSize(2);
@@ -50,7 +50,7 @@ class LedgerListingTest {
     void a_list_that_ended_without_ours_did_not_find_it() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS), page(null, ANOTHERS));
 
-        assertThat(asked.reply().outcome()).isInstanceOf(NotFound.class);
+        assertThat(asked.response().outcome()).isInstanceOf(NotFound.class);
         assertThat(asked.requests()).hasSize(2);
     }
 
@@ -58,7 +58,7 @@ class LedgerListingTest {
     void a_list_that_did_not_end_within_the_bound_says_nothing() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS));
 
-        assertThat(asked.reply().outcome()).isEqualTo(new Unknown("list_too_long"));
+        assertThat(asked.response().outcome()).isEqualTo(new Unknown("list_too_long"));
         assertThat(asked.requests()).hasSize(REQUESTS);
     }
 
@@ -66,18 +66,19 @@ class LedgerListingTest {
     void ours_with_another_amount_is_a_mismatch() throws IOException {
         Asked asked = lookUp(page(null, entry("OK", 1500).replace("\"amount_minor\":1500", "\"amount_minor\":1400")));
 
-        assertThat(asked.reply().outcome()).isInstanceOf(Mismatch.class);
+        assertThat(asked.response().outcome()).isInstanceOf(Mismatch.class);
     }
 
     @Test
-    void a_page_that_cannot_be_read_or_is_refused_says_nothing_whatever_came_before() throws IOException {
+    void a_page_that_cannot_be_read_or_is_rejected_says_nothing_whatever_came_before() throws IOException {
         for (Reaction broken : List.of(
                 answering(200, "{\"items\":[{\"op\":\"REFUND\"}]}"),
                 answering(200, "{\"items\":\"none\"}"),
                 answering(200, "<html>"),
                 answering(200, "{\"items\":[" + ANOTHERS.replace("TWD", "no currency") + "]}"),
                 answering(500, problem(500, "internal")))) {
-            assertThat(lookUp(page("x1", ANOTHERS), broken).reply().outcome()).isInstanceOf(Unknown.class);
+            assertThat(lookUp(page("x1", ANOTHERS), broken).response().outcome())
+                    .isInstanceOf(Unknown.class);
         }
     }
 
@@ -93,11 +94,11 @@ class LedgerListingTest {
             var patient = new ProviderContract.HttpLimits(Duration.ofSeconds(20), Duration.ofSeconds(20), 1);
             LookupPromise byList =
                     new LookupPromise(List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, REQUESTS);
-            ProviderResult reply = LedgerSends.gateway(
+            ProviderResult response = LedgerSends.gateway(
                             server.address(),
                             LedgerContract.DEFAULT.with(patient).with(byList))
                     .lookUp(sendRequest(REQUEST), LookupWay.LIST_BY_PAYMENT);
-            return new Asked(reply, server.requests());
+            return new Asked(response, server.requests());
         }
     }
 

@@ -34,7 +34,7 @@ final class LedgerSends {
                 KEY, "ledger", PROVIDER_KEY, "wallet-1/debit-1", new Money(1500, "TWD"), null, sentRequest, null);
     }
 
-    /** The ledger's reply; {@code moved} is {@code refunded_minor}. */
+    /** The ledger's response; {@code moved} is {@code refunded_minor}. */
     static String entry(String status, long moved) {
         return """
                 {"op":"REFUND","status":"%s","tx_id":"%s","ref_tx":"debit-1","account_id":"wallet-1","amount_minor":1500,\

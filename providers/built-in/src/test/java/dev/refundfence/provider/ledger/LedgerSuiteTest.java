@@ -44,7 +44,7 @@ class LedgerSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction reply(RefundCase reported) {
+    protected Reaction response(RefundCase reported) {
         return answering(200, entry(reported));
     }
 
@@ -52,7 +52,7 @@ class LedgerSuiteTest extends ProviderSuite {
     protected Reaction found(LookupWay way, RefundCase reported) {
         return way == LookupWay.LIST_BY_PAYMENT
                 ? answering(200, "{\"items\":[" + entry(reported) + "]}")
-                : reply(reported);
+                : response(reported);
     }
 
     @Override
@@ -68,7 +68,7 @@ class LedgerSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusalReply() {
+    protected Reaction rejectionResponse() {
         return answering(200, LedgerSends.entry("EXCEEDS_REFUNDABLE", 0));
     }
 

@@ -85,7 +85,7 @@ class LedgerWebhooksTest {
     }
 
     @Test
-    void event_says_what_a_look_up_would_say_and_names_our_key() {
+    void event_says_what_a_lookup_would_say_and_names_our_key() {
         ProviderEvent event = event(body("OK", 1500, 1500));
         assertThat(event.id()).isEqualTo("event-1");
         assertThat(event.refundRef().providerKey()).isEqualTo(ID);
@@ -109,7 +109,7 @@ class LedgerWebhooksTest {
         ProviderEvent event = event(text);
         assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
         assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Unknown("unreadable_event"));
-        assertThat(event.reply().statusWord()).isEqualTo("unreadable_event");
+        assertThat(event.response().statusWord()).isEqualTo("unreadable_event");
     }
 
     @Test

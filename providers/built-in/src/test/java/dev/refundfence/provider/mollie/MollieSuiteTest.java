@@ -37,7 +37,7 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction reply(RefundCase reported) {
+    protected Reaction response(RefundCase reported) {
         return answering(201, refund(reported));
     }
 
@@ -49,12 +49,12 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusalReply() {
+    protected Reaction rejectionResponse() {
         return answering(422, rejectionOf(422));
     }
 
     @Override
-    protected boolean hasFinalRefusals() {
+    protected boolean hasFinalRejections() {
         return false;
     }
 
@@ -69,7 +69,7 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction foundByIdAloneReply() {
+    protected Reaction foundByIdAloneResponse() {
         return page(refund(RefundCase.DONE));
     }
 

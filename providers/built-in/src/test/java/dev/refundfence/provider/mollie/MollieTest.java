@@ -117,9 +117,9 @@ class MollieTest {
     }
 
     @Test
-    void a_lost_reply_is_found_on_the_second_page_but_not_beyond_it() {
+    void a_lost_response_is_found_on_the_second_page_but_not_beyond_it() {
         SendRequest send = account.newSendRequest("tr_1", TEN);
-        mollie.injectFaults("tr_1", FakeProvider.Fault.REPLY_IS_LOST);
+        mollie.injectFaults("tr_1", FakeProvider.Fault.RESPONSE_IS_LOST);
         assertThat(send(send)).isInstanceOf(Unknown.class);
 
         IntStream.range(0, 250).forEach(any -> mollie.refundInDashboard("tr_1", 1));
@@ -192,7 +192,7 @@ class MollieTest {
     @Test
     void a_refund_that_is_newer_than_the_list_leaves_the_payment_unexplained() {
         mollie.refundInDashboard("tr_1", 500);
-        mollie.onceBeforeNextReply("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
+        mollie.onceBeforeNextResponse("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
         assertThat(shown(account.newSendRequest("tr_1", TEN)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
@@ -202,7 +202,7 @@ class MollieTest {
         mollie.capture("tr_2", 100_000, "EUR");
         mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
-        mollie.observeRequestsAndReplies((request, reply) -> asked.add(request.path()));
+        mollie.observeRequestsAndResponses((request, response) -> asked.add(request.path()));
 
         assertThat(account.gateway().find("re_0", query("tr_1")).reports()).hasSize(1);
         assertThat(asked).containsExactly("/v2/payments/tr_1/refunds/re_0");
@@ -214,10 +214,10 @@ class MollieTest {
     @Test
     void an_old_chargeback_does_not_explain_a_total_that_is_newer_than_the_list() {
         mollie.dispute("tr_1", "received");
-        mollie.onceBeforeNextReply("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
+        mollie.onceBeforeNextResponse("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
         assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).read())
-                .isInstanceOf(PaymentRead.NoAnswer.class);
+                .isInstanceOf(PaymentRead.NoResponse.class);
     }
 
     @ParameterizedTest
@@ -249,7 +249,7 @@ class MollieTest {
     }
 
     @Test
-    void a_refusal_names_its_one_cause() {
+    void a_rejection_names_its_one_cause() {
         assertThat(List.of(
                         account.readWebhook(Map.of(), "{}"),
                         account.readWebhook(mollie.signedWebhook("{ }").headers(), "{}")))

@@ -26,7 +26,7 @@ class PayPalRefundTest {
         Json refund = Json.parse("""
             {"id":"R1","status":"COMPLETED","amount":{"value":"5.00","currency_code":"EUR"},"acquirer_reference_number":"7452109"}""");
 
-        assertThat(PayPalRefund.parse(refund, "C1").toListEvent().reply().bankReference())
+        assertThat(PayPalRefund.parse(refund, "C1").toListEvent().response().bankReference())
                 .isEqualTo("7452109");
     }
 }

@@ -43,7 +43,7 @@ class PayPalSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Map<String, Reaction> sideReplies() {
+    protected Map<String, Reaction> sideResponses() {
         return Map.of(
                 "POST /v1/oauth2/token",
                 answering(200, "{\"access_token\":\"token\",\"expires_in\":32400}"),
@@ -61,7 +61,7 @@ class PayPalSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction reply(RefundCase reported) {
+    protected Reaction response(RefundCase reported) {
         return answering(201, refund(reported));
     }
 
@@ -71,7 +71,7 @@ class PayPalSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusalReply() {
+    protected Reaction rejectionResponse() {
         return answering(
                 422, "{\"name\":\"UNPROCESSABLE_ENTITY\",\"details\":[{\"issue\":\"CAPTURE_FULLY_REFUNDED\"}]}");
     }

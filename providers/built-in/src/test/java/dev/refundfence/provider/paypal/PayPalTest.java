@@ -93,7 +93,7 @@ class PayPalTest {
     void a_send_never_waits_for_a_token_and_an_expired_one_pauses_nothing() {
         assertThat(send(send)).isEqualTo(new NotSent("no_access_token"));
         paypal.advanceClock(Duration.ofHours(10));
-        assertThat(send(send)).isEqualTo(new NotSent("access_token_refused"));
+        assertThat(send(send)).isEqualTo(new NotSent("access_token_rejected"));
         assertThat(paypal.paidOrPendingAmounts(CAPTURE)).isEmpty();
 
         account.readPayment(send);
@@ -102,7 +102,7 @@ class PayPalTest {
     }
 
     @Test
-    void after_the_keys_life_a_repeat_is_refused_by_its_invoice_id_and_that_is_no_failure() {
+    void after_the_keys_life_a_repeat_is_rejected_by_its_invoice_id_and_that_is_no_failure() {
         account.readPayment(send);
         send(send);
         paypal.forgetIdempotencyKeys();
@@ -118,7 +118,7 @@ class PayPalTest {
         "422, DECIMALS_NOT_SUPPORTED, final",
         "422, REFUND_FAILED_INSUFFICIENT_FUNDS, INSUFFICIENT_BALANCE",
         "422, PENDING_CAPTURE, NOT_CAPTURED",
-        "422, REFUND_NOT_ALLOWED, REFUSAL_UNCLEAR",
+        "422, REFUND_NOT_ALLOWED, DECLINE_UNCLEAR",
         "422, TRANSACTION_DISPUTED, PAYMENT_DISPUTED",
         "422, PAYEE_ACCOUNT_RESTRICTED, FIX_AND_RESEND",
         "400, INVALID_PARAMETER_SYNTAX, FIX_AND_RESEND",
@@ -132,13 +132,14 @@ class PayPalTest {
     void errors(int status, String issues, String expected) {
         String body = "{\"name\":\"X\",\"details\":[{\"issue\":\"" + issues.replace(" ", "\"},{\"issue\":\"") + "\"}]}";
 
-        ProviderResult result = PayPalReplies.sendResult(send, new Replied(status, Map.of(), body));
+        ProviderResult result = PayPalResponses.sendResult(send, new Replied(status, Map.of(), body));
 
         String kind = result.outcome() instanceof Declined declined
                 ? Objects.toString(declined.reviewReason(), "final")
                 : result.outcome().word();
-        assertThat(kind + (result.reply().hint() == null ? "" : " and a hint")).isEqualTo(expected);
-        assertThat(result.reply().reason()).contains(issues.split(" ", -1));
+        assertThat(kind + (result.response().hint() == null ? "" : " and a hint"))
+                .isEqualTo(expected);
+        assertThat(result.response().reason()).contains(issues.split(" ", -1));
     }
 
     @Test
@@ -149,7 +150,7 @@ class PayPalTest {
         assertThat(lookUp()).isInstanceOf(ProviderOutcome.Ambiguous.class);
 
         paypal.forgetOrder(CAPTURE);
-        assertThat(((NotSent) lookUp()).reason()).isEqualTo(StopReason.NO_LOOK_UP);
+        assertThat(((NotSent) lookUp()).reason()).isEqualTo(StopReason.NO_LOOKUP);
     }
 
     @Test
@@ -210,7 +211,7 @@ class PayPalTest {
     @ParameterizedTest
     @ValueSource(strings = {"{\"message\":\"x\"}", "{\"items\":[],\"links\":[{\"rel\":\"next\"}]}", "[]"})
     void a_list_of_disputes_that_may_lack_one_is_no_answer(String list) throws IOException {
-        assertThat(readScripted("\"COMPLETED\"", list, "").read()).isInstanceOf(PaymentRead.NoAnswer.class);
+        assertThat(readScripted("\"COMPLETED\"", list, "").read()).isInstanceOf(PaymentRead.NoResponse.class);
     }
 
     /** A capture of 100.00 with that status, whose order lists a refund of 20.00. */
@@ -260,7 +261,7 @@ class PayPalTest {
     void no_certificate_is_fetched_for_another_address(String address) {
         paypal.refundInDashboard(CAPTURE, 1_000);
         List<String> asked = new CopyOnWriteArrayList<>();
-        paypal.observeRequestsAndReplies((request, reply) -> asked.add(request.path()));
+        paypal.observeRequestsAndResponses((request, response) -> asked.add(request.path()));
 
         assertThat(hear(Map.of("paypal-cert-url", address))).hasOnlyElementsOfType(Forged.class);
         assertThat(asked).isEmpty();
@@ -307,7 +308,8 @@ class PayPalTest {
 
         assertThat(heard.event().refund())
                 .isEqualTo(new ReportedRefund("R1", List.of(CAPTURE), new Money(3_000, "EUR"), Status.SUCCEEDED));
-        assertThat(heard.event().reply().hint()).isEqualTo(new PaymentHint(List.of(CAPTURE), new Money(4_000, "EUR")));
+        assertThat(heard.event().response().hint())
+                .isEqualTo(new PaymentHint(List.of(CAPTURE), new Money(4_000, "EUR")));
     }
 
     @ParameterizedTest
@@ -360,26 +362,26 @@ class PayPalTest {
     }
 
     @Test
-    void the_reply_to_a_send_needs_neither_links_nor_an_amount() {
+    void the_response_to_a_send_needs_neither_links_nor_an_amount() {
         String minimal = "{\"id\":\"R1\",\"status\":\"COMPLETED\"}";
         String withAmount = minimal.replace("}", ",\"amount\":{\"currency_code\":\"EUR\",\"value\":\"10.00\"}}");
 
-        assertThat(PayPalReplies.sendResult(send, new Replied(201, Map.of(), withAmount))
+        assertThat(PayPalResponses.sendResult(send, new Replied(201, Map.of(), withAmount))
                         .outcome())
                 .isEqualTo(new Succeeded("R1"));
-        assertThat(PayPalReplies.sendResult(send, new Replied(201, Map.of(), minimal))
+        assertThat(PayPalResponses.sendResult(send, new Replied(201, Map.of(), minimal))
                         .outcome())
                 .isInstanceOfSatisfying(
                         ProviderOutcome.Pending.class,
                         pending -> assertThat(pending.providerRefundId()).isEqualTo("R1"));
-        assertThat(PayPalReplies.lookUpResult(send, new Replied(200, Map.of(), withAmount))
+        assertThat(PayPalResponses.lookupResult(send, new Replied(200, Map.of(), withAmount))
                         .outcome())
                 .as("an id that an operator has typed may be of another capture")
                 .isInstanceOf(Unknown.class);
     }
 
     @Test
-    void an_event_that_we_ignore_is_not_refused_while_the_certificate_cannot_be_fetched() throws IOException {
+    void an_event_that_we_ignore_is_not_rejected_while_the_certificate_cannot_be_fetched() throws IOException {
         String event = "{\"event_type\":\"CHECKOUT.ORDER.APPROVED\"}";
         try (var server = new RawServer(answering(503, ""))) {
             account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());

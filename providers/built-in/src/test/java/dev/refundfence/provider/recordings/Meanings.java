@@ -45,7 +45,7 @@ final class Meanings {
         return "; dispute of " + amount + " " + status;
     }
 
-    /** Of the reply to a send or a look-up. */
+    /** Of the response to a send or a lookup. */
     static String of(ProviderResult result) {
         return switch (result.outcome()) {
             case ProviderOutcome.Succeeded succeeded -> "succeeded as " + succeeded.providerRefundId();
@@ -54,7 +54,7 @@ final class Meanings {
                 if (reason == ReviewReason.INSUFFICIENT_BALANCE) {
                     yield LOW_BALANCE;
                 }
-                yield Objects.requireNonNull(result.reply()).hint() == null ? DECLINED : MONEY_LEFT;
+                yield Objects.requireNonNull(result.response()).hint() == null ? DECLINED : MONEY_LEFT;
             }
             case ProviderOutcome.Unknown unknown -> UNKNOWN + unknown.why();
             default -> result.outcome().text();
@@ -68,7 +68,7 @@ final class Meanings {
 
     static String of(PaymentResult result) {
         return switch (result.read()) {
-            case PaymentRead.NoAnswer none ->
+            case PaymentRead.NoResponse none ->
                 none.notSent().reason() == StopReason.PAYMENT_NOT_FOUND
                         ? NO_SUCH_PAYMENT
                         : UNKNOWN + none.notSent().why();
@@ -106,7 +106,7 @@ final class Meanings {
             case WebhookMessage.Authentic(ProviderEvent event) -> {
                 ReportedRefund refund = event.refund();
                 yield refund == null
-                        ? UNKNOWN + event.reply().statusWord()
+                        ? UNKNOWN + event.response().statusWord()
                         : refund(
                                 refund.status(),
                                 refund.providerRefundId(),

@@ -26,16 +26,16 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** A server that gives one provider's recorded replies. It keeps the score of the provider's adapter, and compares its fake with them. */
+/** A server that gives one provider's recorded responses. It keeps the score of the provider's adapter, and compares its fake with them. */
 final class Playback implements AutoCloseable {
 
-    private record Reply(int status, String body, boolean isRecorded) {}
+    private record Response(int status, String body, boolean isRecorded) {}
 
     final FakeProvider fake;
 
     private final ProviderType type;
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    private final Map<String, Reply> replies = new ConcurrentHashMap<>();
+    private final Map<String, Response> responses = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> recordedFields = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> given = new ConcurrentHashMap<>();
     private final Map<String, Integer> understood = new TreeMap<>();
@@ -47,8 +47,8 @@ final class Playback implements AutoCloseable {
     Playback(ProviderType type) throws IOException {
         this.type = type;
         this.fake = FakeProvider.start(type.name());
-        fake.observeRequestsAndReplies((request, reply) ->
-                note(given, replyKind(request.method(), request.path(), reply.status()), reply.body()));
+        fake.observeRequestsAndResponses((request, response) ->
+                note(given, responseKind(request.method(), request.path(), response.status()), response.body()));
         server.createContext("/", this::serve);
         server.start();
     }
@@ -61,17 +61,17 @@ final class Playback implements AutoCloseable {
                 type, URI.create("http://127.0.0.1:" + server.getAddress().getPort()), all);
     }
 
-    /** From now on requests for this path get this recorded reply. */
+    /** From now on requests for this path get this recorded response. */
     void answer(String path, int status, Object body) {
-        replies.put(path, new Reply(status, body.toString(), true));
+        responses.put(path, new Response(status, body.toString(), true));
     }
 
-    /** The same for a reply that the adapter needs, and of which no recording is known. */
+    /** The same for a response that the adapter needs, and of which no recording is known. */
     void assume(String path, Object body) {
-        replies.put(path, new Reply(200, body.toString(), false));
+        responses.put(path, new Response(200, body.toString(), false));
     }
 
-    /** From now on only a request that names this seller in its header {@code Stripe-Account} gets a reply. */
+    /** From now on only a request that names this seller in its header {@code Stripe-Account} gets a response. */
     void requireSeller(String seller) {
         this.seller = seller;
     }
@@ -158,21 +158,24 @@ final class Playback implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
-            Reply none = new Reply(501, "no recording", false);
+            Response none = new Response(501, "no recording", false);
             boolean isForSeller = seller.isEmpty()
                     || seller.equals(exchange.getRequestHeaders().getFirst("Stripe-Account"));
-            Reply reply = isForSeller ? replies.getOrDefault(path, none) : none;
-            if (reply.isRecorded()) {
-                note(recordedFields, replyKind(exchange.getRequestMethod(), path, reply.status()), reply.body());
+            Response response = isForSeller ? responses.getOrDefault(path, none) : none;
+            if (response.isRecorded()) {
+                note(
+                        recordedFields,
+                        responseKind(exchange.getRequestMethod(), path, response.status()),
+                        response.body());
             }
-            byte[] body = reply.body().getBytes(UTF_8);
-            exchange.sendResponseHeaders(reply.status(), body.length);
+            byte[] body = response.body().getBytes(UTF_8);
+            exchange.sendResponseHeaders(response.status(), body.length);
             exchange.getResponseBody().write(body);
         }
     }
 
     /** Such as {@code GET /v1/refunds/ID 200}. */
-    private static String replyKind(String method, String path, int status) {
+    private static String responseKind(String method, String path, int status) {
         return method + " " + path.replaceAll("/(\\w+_\\w*\\d\\w*|[a-z]{2}_\\w+|[A-Z0-9]{16,})", "/ID") + " " + status;
     }
 

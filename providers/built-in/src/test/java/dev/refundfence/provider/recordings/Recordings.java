@@ -27,12 +27,12 @@ final class Recordings {
             .build();
 
     /**
-     * A recorded request and its reply.
+     * A recorded request and its response.
      *
      * @param call the method and the path, such as {@code POST /v1/refunds}
      * @param seller the request's header {@code Stripe-Account}, or empty
      */
-    record Exchange(String call, String seller, String request, int status, JsonNode reply) {}
+    record Exchange(String call, String seller, String request, int status, JsonNode response) {}
 
     private Recordings() {}
 
@@ -67,7 +67,7 @@ final class Recordings {
         return json(rest.replaceAll("\" \\+\\s+\"", ""));
     }
 
-    /** The exchanges with one host in a cassette of Ruby's VCR, in their order. Those without a reply in JSON are left out. */
+    /** The exchanges with one host in a cassette of Ruby's VCR, in their order. Those without a response in JSON are left out. */
     static List<Exchange> cassette(Path file, String host) throws IOException {
         String text = new String(Files.readAllBytes(file), UTF_8);
         if (!text.contains(host)) {

@@ -85,7 +85,7 @@ class RecordingsTest {
                     playback.account(Map.of("reverse-transfer", "true", "refund-application-fee", "true"));
             for (Path file : files(CASSETTES, ".*\\.yml")) {
                 List<Exchange> exchanges = cassette(file, "https://api.stripe.com");
-                exchanges.forEach(exchange -> playStripeReply(playback, account, file, exchange));
+                exchanges.forEach(exchange -> playStripeResponse(playback, account, file, exchange));
                 playStripePayments(playback, account, file, exchanges);
             }
             assertThat(Meanings.of(playback.compareFake("USD", "needs_response", "provider_key", "operation_key")))
@@ -93,44 +93,44 @@ class RecordingsTest {
         }
     }
 
-    private static void playStripeReply(Playback playback, TestAccount account, Path file, Exchange exchange) {
-        JsonNode reply = exchange.reply();
-        String id = reply.path("id").asText();
-        String succeeded = reply.path("status").asText() + " as " + id;
+    private static void playStripeResponse(Playback playback, TestAccount account, Path file, Exchange exchange) {
+        JsonNode response = exchange.response();
+        String id = response.path("id").asText();
+        String succeeded = response.path("status").asText() + " as " + id;
         if (exchange.call().equals("POST /v1/refunds")) {
-            playback.answer("/v1/refunds", exchange.status(), reply);
+            playback.answer("/v1/refunds", exchange.status(), response);
             if (exchange.status() == 200) {
-                SendRequest send =
-                        account.newSendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+                SendRequest send = account.newSendRequest(
+                        response.path("payment_intent").asText(), stripeMoney(response, "amount"));
                 playback.judge(
                         "refund", file, succeeded, Meanings.of(account.gateway().send(send)));
             } else {
-                String message = reply.at("/error/message").asText();
+                String message = response.at("/error/message").asText();
                 String says = message.matches(".*(been refunded|charged back|unrefunded).*") ? MONEY_LEFT : DECLINED;
-                playback.judge("refusal", file, says, send(account, "pi_1", ANY_AMOUNT));
+                playback.judge("rejection", file, says, send(account, "pi_1", ANY_AMOUNT));
             }
         } else if (exchange.call().startsWith("GET /v1/refunds/re_")) {
-            playback.answer("/v1/refunds/" + id, exchange.status(), reply);
+            playback.answer("/v1/refunds/" + id, exchange.status(), response);
             SendRequest send =
-                    account.newSendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+                    account.newSendRequest(response.path("payment_intent").asText(), stripeMoney(response, "amount"));
             var known = new SendRequest(
                     send.key(), "", send.providerKey(), send.providerPaymentId(), send.amount(), id, null, null);
             playback.judge(
-                    "look-up", file, succeeded, Meanings.of(account.gateway().lookUp(known, LookupWay.PROVIDER_ID)));
+                    "lookup", file, succeeded, Meanings.of(account.gateway().lookUp(known, LookupWay.PROVIDER_ID)));
         } else if (exchange.call().startsWith("GET /v1/payment_intents/") && exchange.status() == 404) {
-            playback.answer("/v1/payment_intents/pi_1", 404, reply);
+            playback.answer("/v1/payment_intents/pi_1", 404, response);
             playback.judge("unknown payment", file, NO_SUCH_PAYMENT, ofPayment(account, "pi_1", ANY_AMOUNT));
         }
     }
 
     /**
      * Gumroad reads a payment's charge, refunds and disputes one by one. We ask for the charge inside its payment intent, and for lists, so
-     * these replies are put together from the last recorded state of each object. A payment is left out if the cassette lacks a part of it.
+     * these responses are put together from the last recorded state of each object. A payment is left out if the cassette lacks a part of it.
      */
     private static void playStripePayments(
             Playback playback, TestAccount account, Path file, List<Exchange> exchanges) {
         Map<String, JsonNode> objects = new LinkedHashMap<>();
-        exchanges.forEach(exchange -> objects.put(exchange.reply().path("id").asText(), exchange.reply()));
+        exchanges.forEach(exchange -> objects.put(exchange.response().path("id").asText(), exchange.response()));
         objects.forEach((id, intent) -> {
             JsonNode charge = objects.getOrDefault(intent.path("latest_charge").asText("none"), JSON.nullNode());
             List<JsonNode> refunds = stripeObjects(objects, "refund", id);
@@ -183,7 +183,7 @@ class RecordingsTest {
                     if (exchange.status() == 403) {
                         playUnknownSeller(playback, account, exchange);
                     } else if (!exchange.seller().isEmpty()) {
-                        playSellersReply(playback, account, exchange);
+                        playSellersResponse(playback, account, exchange);
                     }
                 }
             }
@@ -194,36 +194,36 @@ class RecordingsTest {
         }
     }
 
-    private static void playSellersReply(Playback playback, TestAccount account, Exchange exchange)
+    private static void playSellersResponse(Playback playback, TestAccount account, Exchange exchange)
             throws PaymentReadException {
-        JsonNode reply = exchange.reply();
-        String id = reply.path("id").asText();
-        String payment = reply.path("payment_intent").asText();
+        JsonNode response = exchange.response();
+        String id = response.path("id").asText();
+        String payment = response.path("payment_intent").asText();
         playback.requireSeller(exchange.seller());
         if (id.startsWith("re_")) {
             boolean isSend = exchange.call().startsWith("POST");
-            playback.answer(isSend ? "/v1/refunds" : "/v1/refunds/" + id, 200, reply);
+            playback.answer(isSend ? "/v1/refunds" : "/v1/refunds/" + id, 200, response);
             SendRequest send = sellersRefund(
-                    account, exchange.seller(), payment, stripeMoney(reply, "amount"), isSend ? null : id);
+                    account, exchange.seller(), payment, stripeMoney(response, "amount"), isSend ? null : id);
             playback.judge(
-                    isSend ? "seller's refund" : "seller's look-up",
+                    isSend ? "seller's refund" : "seller's lookup",
                     id,
-                    reply.path("status").asText() + " as " + id,
+                    response.path("status").asText() + " as " + id,
                     Meanings.of(
                             isSend
                                     ? account.gateway().send(send)
                                     : account.gateway().lookUp(send, LookupWay.PROVIDER_ID)));
         } else if (id.startsWith("ch_")) {
-            playback.answer("/v1/charges/" + id, 200, reply);
+            playback.answer("/v1/charges/" + id, 200, response);
             playback.assume("/v1/refunds", stripeList(List.of()));
             FoundPayment found = account.gateway().findPayment(id, exchange.seller());
             playback.judge(
                     "seller's charge",
                     id,
-                    payment + " " + stripeMoney(reply, "amount_captured"),
+                    payment + " " + stripeMoney(response, "amount_captured"),
                     found.providerPaymentId() + " " + found.captured());
-        } else if (reply.has("charges")) {
-            playDirectCharge(playback, account, exchange.seller(), reply);
+        } else if (response.has("charges")) {
+            playDirectCharge(playback, account, exchange.seller(), response);
         }
     }
 
@@ -259,12 +259,12 @@ class RecordingsTest {
                 .isEqualTo("succeeded as " + refund);
     }
 
-    /** It answered a request for the account itself, and is played as the reply to a read and to a send. */
+    /** It answered a request for the account itself, and is played as the response to a read and to a send. */
     private static void playUnknownSeller(Playback playback, TestAccount account, Exchange exchange) {
         String seller = exchange.call().replaceFirst(".*/", "");
         playback.requireSeller(seller);
-        playback.answer("/v1/payment_intents/pi_1", 403, exchange.reply());
-        playback.answer("/v1/refunds", 403, exchange.reply());
+        playback.answer("/v1/payment_intents/pi_1", 403, exchange.response());
+        playback.answer("/v1/refunds", 403, exchange.response());
         String says = StopReason.SELLER_DISCONNECTED + " and " + StopReason.SELLER_DISCONNECTED;
         playback.judge("unknown seller", seller, says, whyReadAndSendStop(account, seller));
         assertThat(whyReadAndSendStop(stripeAtFake(playback), seller)).isEqualTo(says);
@@ -309,11 +309,11 @@ class RecordingsTest {
         Object sent = account.gateway()
                 .send(sellersRefund(account, seller, "pi_1", ANY_AMOUNT, null))
                 .outcome();
-        return (read instanceof PaymentRead.NoAnswer none ? none.notSent().reason() : read) + " and "
+        return (read instanceof PaymentRead.NoResponse none ? none.notSent().reason() : read) + " and "
                 + (sent instanceof NotSent notSent ? notSent.reason() : sent);
     }
 
-    /** A payment's refunds all have the same key, so that a look-up recognises what was sent. */
+    /** A payment's refunds all have the same key, so that a lookup recognises what was sent. */
     private static SendRequest sellersRefund(
             TestAccount account, String seller, String payment, Money amount, @Nullable String refundId) {
         var key = new RefundKey(new Caller("shop"), new OperationKey(payment));
@@ -351,11 +351,11 @@ class RecordingsTest {
                     .filter(exchange -> exchange.call().equals("POST /v1/oauth2/token"))
                     .findFirst()
                     .orElseThrow();
-            playback.answer("/v1/oauth2/token", token.status(), token.reply());
+            playback.answer("/v1/oauth2/token", token.status(), token.response());
             playback.assume("/v1/customer/disputes", "{\"items\":[]}");
             TestAccount account = playback.account(Map.of());
             // A send uses the token that an earlier read has fetched.
-            exchanges.forEach(exchange -> playPayPalOrder(playback, account, exchange.reply()));
+            exchanges.forEach(exchange -> playPayPalOrder(playback, account, exchange.response()));
             exchanges.stream()
                     .filter(exchange -> exchange.call().matches("POST /v2/payments/captures/.*/refund"))
                     .forEach(exchange -> playPayPalRefund(playback, account, exchange));
@@ -373,7 +373,7 @@ class RecordingsTest {
         }
     }
 
-    /** No reply to a request for a capture is recorded. It is assumed to be the capture in its order, with the order's id as in a webhook. */
+    /** No response to a request for a capture is recorded. It is assumed to be the capture in its order, with the order's id as in a webhook. */
     private static void playPayPalOrder(Playback playback, TestAccount account, JsonNode order) {
         String orderId = order.path("id").asText();
         for (JsonNode payments : order.path("purchase_units").findValues("payments")) {
@@ -392,18 +392,18 @@ class RecordingsTest {
     }
 
     private static void playPayPalRefund(Playback playback, TestAccount account, Exchange exchange) {
-        JsonNode reply = exchange.reply();
-        boolean isMade = reply.path("status").asText().equals("COMPLETED");
+        JsonNode response = exchange.response();
+        boolean isMade = response.path("status").asText().equals("COMPLETED");
         String capture = isMade ? exchange.call().split("/", -1)[4] : playback.fake.paymentId(1);
-        playback.answer("/v2/payments/captures/" + capture + "/refund", exchange.status(), reply);
-        String says = switch (reply.at("/details/0/issue").asText()) {
-            case "" -> "succeeded as " + reply.path("id").asText();
+        playback.answer("/v2/payments/captures/" + capture + "/refund", exchange.status(), response);
+        String says = switch (response.at("/details/0/issue").asText()) {
+            case "" -> "succeeded as " + response.path("id").asText();
             case "CAPTURE_FULLY_REFUNDED", "REFUND_AMOUNT_EXCEEDED" -> MONEY_LEFT;
             case "REFUND_FAILED_INSUFFICIENT_FUNDS" -> LOW_BALANCE;
             default -> DECLINED;
         };
-        Money amount = isMade ? payPalMoney(reply) : ANY_AMOUNT;
-        playback.judge(isMade ? "refund" : "refusal", exchange.call(), says, send(account, capture, amount));
+        Money amount = isMade ? payPalMoney(response) : ANY_AMOUNT;
+        playback.judge(isMade ? "refund" : "rejection", exchange.call(), says, send(account, capture, amount));
     }
 
     /** These have no valid signature, so the fake signs them. */
@@ -426,7 +426,7 @@ class RecordingsTest {
         String mocks = text("paypal/PayPal-node-SDK/test/mocks/notification.js");
         playPayPalDelivery(
                 playback,
-                literalAfter(".reply(200,", mocks.substring(mocks.indexOf("/certs/")))
+                literalAfter(".response(200,", mocks.substring(mocks.indexOf("/certs/")))
                         .asText(),
                 Stream.of("webhookId", "transmissionId", "timeStamp", "actualSignature", "eventBody")
                         .map(name -> literalAfter("var " + name + " =", node).asText())
@@ -482,13 +482,14 @@ class RecordingsTest {
                 playAdyenReport(playback, file);
             }
             String ruby = text("activemerchant/active_merchant/test/unit/gateways/adyen_test.rb");
-            JsonNode refusal = literalAfter("<<-RESPONSE", ruby.substring(ruby.indexOf("def failed_refund_response")));
+            JsonNode rejection =
+                    literalAfter("<<-RESPONSE", ruby.substring(ruby.indexOf("def failed_refund_response")));
             String payment = playback.fake.paymentId(1);
             playback.answer(
                     "/v72/payments/" + payment + "/refunds",
-                    refusal.path("status").asInt(),
-                    refusal);
-            playback.judge("refusal", "adyen_test.rb", DECLINED, send(account, payment, ANY_AMOUNT));
+                    rejection.path("status").asInt(),
+                    rejection);
+            playback.judge("rejection", "adyen_test.rb", DECLINED, send(account, payment, ANY_AMOUNT));
             playback.compareFake("EUR", "CHARGEBACK");
         }
     }
@@ -571,20 +572,20 @@ class RecordingsTest {
             TestAccount account = playback.account(Map.of());
             for (Path file : files("mollie/mollie-api-node/tests/__nock-fixtures__", ".*\\.json")) {
                 for (JsonNode exchange : json(Files.readString(file))) {
-                    JsonNode reply = exchange.path("response");
-                    String id = reply.path("id").asText("tr_1");
+                    JsonNode response = exchange.path("response");
+                    String id = response.path("id").asText("tr_1");
                     playback.answer(
                             "/v2/payments/" + id,
-                            reply.has("id") ? 200 : exchange.path("status").asInt(),
-                            reply);
-                    if (reply.path("resource").asText().equals("payment")) {
+                            response.has("id") ? 200 : exchange.path("status").asInt(),
+                            response);
+                    if (response.path("resource").asText().equals("payment")) {
                         for (String list : List.of("refunds", "chargebacks")) {
                             playback.assume(
                                     "/v2/payments/" + id + "/" + list,
                                     "{\"_embedded\":{\"" + list + "\":[]},\"_links\":{\"next\":null}}");
                         }
-                        Money amount = money(reply.path("amount"), "value", "currency");
-                        long captured = reply.path("status").asText().equals("paid") ? amount.minor() : 0;
+                        Money amount = money(response.path("amount"), "value", "currency");
+                        long captured = response.path("status").asText().equals("paid") ? amount.minor() : 0;
                         String says = Meanings.payment(new Money(captured, amount.currency()), 0);
                         playback.judge("payment", id, says, ofPayment(account, id, amount));
                     } else if (exchange.path("status").asInt() == 404) {

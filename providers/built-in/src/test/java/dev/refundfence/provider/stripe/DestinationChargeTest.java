@@ -65,7 +65,7 @@ class DestinationChargeTest {
     }
 
     @Test
-    void without_the_settings_the_refusal_names_them() {
+    void without_the_settings_the_rejection_names_them() {
         TestAccount account = account("", "");
 
         assertThat(((PaymentRead.Described) account.readPayment("pi_fee", TEN)).unsupportedReason())

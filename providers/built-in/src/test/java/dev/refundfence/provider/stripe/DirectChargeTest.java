@@ -46,7 +46,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void the_read_the_send_and_every_look_up_act_for_the_seller() throws Exception {
+    void the_read_the_send_and_every_lookup_act_for_the_seller() throws Exception {
         SendRequest send = rendered(account, "pi_fee", SELLER);
 
         var paid = (Succeeded) gateway.send(send).outcome();
@@ -65,7 +65,7 @@ class DirectChargeTest {
     @ParameterizedTest
     @CsvSource({", needs its seller", "acct_other, correct the seller"})
     void a_missing_or_wrong_seller_finds_no_payment_and_pays_nothing(String seller, String fix) {
-        var read = (PaymentRead.NoAnswer)
+        var read = (PaymentRead.NoResponse)
                 gateway.readPayment(query("pi_fee", seller)).read();
 
         assertThat(read.notSent().reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
@@ -111,12 +111,12 @@ class DirectChargeTest {
     }
 
     @Test
-    void a_disconnected_seller_is_not_taken_for_refused_credentials() {
+    void a_disconnected_seller_is_not_taken_for_rejected_credentials() {
         SendRequest send = rendered(account, "pi_fee", SELLER);
         stripe.disconnect(SELLER);
 
         ProviderResult sent = gateway.send(send);
-        var read = (PaymentRead.NoAnswer)
+        var read = (PaymentRead.NoResponse)
                 gateway.readPayment(query("pi_fee", SELLER)).read();
 
         assertThat(List.of(
@@ -125,7 +125,7 @@ class DirectChargeTest {
                         read.notSent()))
                 .extracting(outcome -> ((NotSent) outcome).reason())
                 .containsOnly(StopReason.SELLER_DISCONNECTED);
-        assertThat(sent.reply().reason())
+        assertThat(sent.response().reason())
                 .as("Stripe's message, which quotes the API key")
                 .isNull();
     }
@@ -162,7 +162,7 @@ class DirectChargeTest {
                     .isInstanceOfSatisfying(WebhookMessage.OfSeller.class, ofSeller -> {
                         var kept = (WebhookMessage.Authentic) ofSeller.message();
                         assertThat(kept.event().isUnreadable()).isTrue();
-                        assertThat(kept.event().reply().payload()).isEqualTo(event);
+                        assertThat(kept.event().response().payload()).isEqualTo(event);
                     });
         }
         assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", thin.formatted("acct_1")))

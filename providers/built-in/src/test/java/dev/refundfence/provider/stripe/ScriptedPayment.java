@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentRead.Described;
-import dev.refundfence.provider.PaymentRead.NoAnswer;
+import dev.refundfence.provider.PaymentRead.NoResponse;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The replies about a payment of which 90.00 EUR were captured. */
+/** The responses about a payment of which 90.00 EUR were captured. */
 abstract class ScriptedPayment {
 
     final List<String> asked = new ArrayList<>();
@@ -29,21 +29,21 @@ abstract class ScriptedPayment {
                 StripeSends.query(sendRequest(null).amount(), known < 0 ? null : known), 2, answering(bodies));
     }
 
-    PaymentResult readFrom(long known, List<HttpResult> replies) {
+    PaymentResult readFrom(long known, List<HttpResult> responses) {
         return StripePayments.read(
-                StripeSends.query(sendRequest(null).amount(), known < 0 ? null : known), 2, answering(replies));
+                StripeSends.query(sendRequest(null).amount(), known < 0 ? null : known), 2, answering(responses));
     }
 
-    Function<String, HttpResult> answering(List<HttpResult> replies) {
+    Function<String, HttpResult> answering(List<HttpResult> responses) {
         asked.clear();
         return path -> {
             asked.add(path);
-            // A request that is repeated after the last reply gets its first reply again.
-            return replies.get(asked.size() <= replies.size() ? asked.size() - 1 : asked.indexOf(path));
+            // A request that is repeated after the last response gets its first response again.
+            return responses.get(asked.size() <= responses.size() ? asked.size() - 1 : asked.indexOf(path));
         };
     }
 
-    /** A null body stands for a refusal. */
+    /** A null body stands for a rejection. */
     Function<String, HttpResult> answering(String... bodies) {
         return answering(Stream.of(bodies)
                 .<HttpResult>map(body -> body == null
@@ -68,7 +68,7 @@ abstract class ScriptedPayment {
     }
 
     static NotSent notSent(PaymentResult result) {
-        return ((NoAnswer) result.read()).notSent();
+        return ((NoResponse) result.read()).notSent();
     }
 
     static String intent(long authorised, long refunded, boolean disputed) {

@@ -8,7 +8,7 @@ import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
 import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -117,7 +117,7 @@ class StripeGatewayTest {
     /** Shows why we do not use the library's HTTP client: even with retries off, it sends this request twice. */
     @Test
     void left_to_its_own_client_the_library_repeats_a_request() throws IOException {
-        try (RawServer server = new RawServer(closingWithoutReply())) {
+        try (RawServer server = new RawServer(closingWithoutResponse())) {
             StripeClient alone = StripeClient.builder()
                     .setMaxNetworkRetries(0)
                     .setApiKey("sk_test_secret")
@@ -130,7 +130,7 @@ class StripeGatewayTest {
         }
     }
 
-    /** Of one send and one look-up. */
+    /** Of one send and one lookup. */
     private static List<String> requestsOf(Reaction reaction) throws IOException {
         RawServer server = new RawServer(reaction);
         ProviderGateway gateway = gateway(server.address());
@@ -262,7 +262,7 @@ class StripeGatewayTest {
                             ReportedRefund.Status.PENDING,
                             Instant.ofEpochSecond(1_700_000_000)));
             assertThat(stripe.find("re_2").reports())
-                    .as("the reply shows another refund")
+                    .as("the response shows another refund")
                     .isEmpty();
             assertThat(stripe.find("re_2").outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
             assertThat(stripe.find("re_2").outcome()).isInstanceOf(Unknown.class);

@@ -33,7 +33,7 @@ class StripeListingTest {
 
     private static ProviderResult read(String... pages) {
         Deque<String> left = new ArrayDeque<>(List.of(pages));
-        return StripeReplies.searchRefundList(
+        return StripeResponses.searchRefundList(
                 sendRequest(null), pages.length, last -> new Replied(200, Map.of(), left.remove()));
     }
 
@@ -42,7 +42,7 @@ class StripeListingTest {
         ProviderResult found = read(page(true, ANOTHERS), page(false, BY_HAND, OURS));
 
         assertThat(found.outcome()).isEqualTo(new Succeeded("re_1"));
-        assertThat(found.reply().payload()).contains("re_1").doesNotContain("re_3");
+        assertThat(found.response().payload()).contains("re_1").doesNotContain("re_3");
     }
 
     @Test
@@ -89,7 +89,7 @@ class StripeListingTest {
         assertThat(read(broken).outcome())
                 .extracting(ProviderOutcome::text)
                 .asString()
-                .matches("unknown: unreadable_answer: [a-z_ ]+");
+                .matches("unknown: unreadable_response: [a-z_ ]+");
     }
 
     @Test

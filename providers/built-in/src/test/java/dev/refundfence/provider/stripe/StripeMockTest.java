@@ -69,10 +69,10 @@ class StripeMockTest {
     @Test
     void a_refund_is_taken_and_its_answer_understood() {
         SendRequest send = sendRequest("pi_1", new Money(1500, "USD"), null);
-        ProviderResult reply = gateway.send(sendRequest("pi_1", new Money(1500, "USD"), gateway.render(send)));
+        ProviderResult response = gateway.send(sendRequest("pi_1", new Money(1500, "USD"), gateway.render(send)));
 
-        assertThat(reply.outcome()).isInstanceOf(Succeeded.class);
-        assertThat(reply.reply().amount()).isEqualTo(send.amount());
+        assertThat(response.outcome()).isInstanceOf(Succeeded.class);
+        assertThat(response.response().amount()).isEqualTo(send.amount());
     }
 
     @Test
@@ -80,7 +80,7 @@ class StripeMockTest {
         SendRequest send = sendRequest("ch_1", new Money(1500, "USD"), null);
 
         assertThat(gateway.findPayment("ch_1").providerPaymentId()).isEqualTo("ch_1");
-        assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).reply().payload())
+        assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).response().payload())
                 .contains("\"object\":\"list\"");
         assertThat(gateway.send(sendRequest("ch_1", send.amount(), gateway.render(send)))
                         .outcome())
@@ -100,7 +100,7 @@ class StripeMockTest {
                         .outcome())
                 .isInstanceOf(Mismatch.class);
         assertThat(gateway.lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT)
-                        .reply()
+                        .response()
                         .payload())
                 .contains("\"object\":\"list\"");
     }

@@ -119,10 +119,10 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_list_that_is_too_long_is_enough_if_the_total_agrees_with_our_books() {
-        String[] replies = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
+        String[] responses = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
 
-        assertThat(shown(read(900, replies)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
-        assertThat(shown(read(800, replies)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
+        assertThat(shown(read(900, responses)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
+        assertThat(shown(read(800, responses)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
@@ -239,33 +239,33 @@ class StripePaymentsTest extends ScriptedPayment {
         List<String> bodies = List.of(rest, intent, page(false, rest));
 
         for (int answered = 1; answered <= bodies.size(); answered++) {
-            List<HttpResult> replies = new ArrayList<>();
-            bodies.subList(0, answered).forEach(body -> replies.add(new Replied(200, Map.of(), body)));
-            replies.add(new Replied(500, Map.of(), error("api_error", "", "")));
+            List<HttpResult> responses = new ArrayList<>();
+            bodies.subList(0, answered).forEach(body -> responses.add(new Replied(200, Map.of(), body)));
+            responses.add(new Replied(500, Map.of(), error("api_error", "", "")));
 
-            ProviderResult result = StripePayments.findRefund("re_1000", null, 2, answering(replies));
+            ProviderResult result = StripePayments.findRefund("re_1000", null, 2, answering(responses));
 
-            assertThat(asked).hasSameSizeAs(replies);
+            assertThat(asked).hasSameSizeAs(responses);
             assertThat(result.outcome()).isInstanceOf(ProviderOutcome.Unknown.class);
             assertThat(result.reports()).isEmpty();
         }
     }
 
     @Test
-    void a_look_up_that_asks_for_the_payment_passes_its_total_on() {
+    void a_lookup_that_asks_for_the_payment_passes_its_total_on() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(10000, 5, false)));
 
-        assertThat(result.reports().getFirst().reply().hint().refunded().minor())
+        assertThat(result.reports().getFirst().response().hint().refunded().minor())
                 .isEqualTo(5);
     }
 
     @Test
-    void a_look_up_that_sees_a_dispute_asks_for_a_read() {
+    void a_lookup_that_sees_a_dispute_asks_for_a_read() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(9000, 5, true)));
 
-        assertThat(result.reports().getFirst().reply().hint().refunded().minor())
+        assertThat(result.reports().getFirst().response().hint().refunded().minor())
                 .isZero();
     }
 
@@ -288,7 +288,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void the_list_after_a_lost_reply_does_not_report_the_released_rest() {
+    void the_list_after_a_lost_response_does_not_report_the_released_rest() {
         String list = page(false, byHand("5"), byHand("16000"));
 
         assertThat(lookedUp(list, intent(25000, 16005, false))).containsExactly("re_5");
@@ -310,7 +310,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
                         .refunds())
-                .map(event -> event.reply().hint())
+                .map(event -> event.response().hint())
                 .containsExactly(null, null);
         assertThat(read(-1, intent(9000, 0, false), page(false, failed)).refunds())
                 .hasSize(1);

@@ -15,16 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A read of a payment that gets no usable reply. */
+/** A read of a payment that gets no usable response. */
 class StripeReadsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
-    void a_reply_that_lacks_something_is_no_answer(String text, String replacement) {
+    void a_response_that_lacks_something_is_no_answer(String text, String replacement) {
         assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
                 .extracting(NotSent::why)
                 .asString()
-                .matches("the payment could not be read: unreadable_answer: [a-z_.]+");
+                .matches("the payment could not be read: unreadable_response: [a-z_.]+");
     }
 
     @Test
@@ -35,8 +35,8 @@ class StripeReadsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({
-        "401, invalid_request_error, '', CREDENTIALS_REFUSED, credentials_refused",
-        "403, invalid_request_error, '', CREDENTIALS_REFUSED, read access to PaymentIntents and Charges",
+        "401, invalid_request_error, '', CREDENTIALS_REJECTED, credentials_rejected",
+        "403, invalid_request_error, '', CREDENTIALS_REJECTED, read access to PaymentIntents and Charges",
         "403, of_a_proxy, '', UNREACHABLE, http_403",
         "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, does not know the payment",
         "500, api_error, '', UNREACHABLE, http_500"
@@ -50,18 +50,18 @@ class StripeReadsTest extends ScriptedPayment {
 
     @Test
     void a_later_request_names_its_own_permission() {
-        List<HttpResult> replies = List.of(
+        List<HttpResult> responses = List.of(
                 new Replied(200, Map.of(), intent(9000, 0, true)),
                 new Replied(403, Map.of(), error("invalid_request_error", "", "")));
 
-        assertThat(notSent(readFrom(0, replies)).why()).endsWith("read access to Disputes");
+        assertThat(notSent(readFrom(0, responses)).why()).endsWith("read access to Disputes");
     }
 
     @Test
     void silence_and_a_rate_limit_are_not_sent() {
         Duration wait = Duration.ofSeconds(7);
 
-        assertThat(notSent(readFrom(0, List.of(new HttpResult.NoReply("timeout")))))
+        assertThat(notSent(readFrom(0, List.of(new HttpResult.NoResponse("timeout")))))
                 .isEqualTo(new NotSent("the payment could not be read: timeout"));
         assertThat(notSent(readFrom(0, List.of(new Replied(429, Map.of("retry-after", "" + wait.toSeconds()), ""))))
                         .retryAfter())

@@ -39,14 +39,14 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction reply(RefundCase reported) {
+    protected Reaction response(RefundCase reported) {
         return answering(200, refund(reported));
     }
 
     @Override
     protected Reaction found(LookupWay way, RefundCase reported) {
         return way == LookupWay.PROVIDER_ID
-                ? reply(reported)
+                ? response(reported)
                 : answering(200, StripeSends.page(false, refund(reported)));
     }
 
@@ -66,7 +66,7 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusalReply() {
+    protected Reaction rejectionResponse() {
         return answering(400, StripeSends.error("invalid_request_error", "charge_already_refunded", "charge"));
     }
 

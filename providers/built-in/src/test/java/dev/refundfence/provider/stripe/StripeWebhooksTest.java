@@ -90,7 +90,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void a_refusal_names_its_one_cause() {
+    void a_rejection_names_its_one_cause() {
         assertThat(List.of("", signed("whsec_" + "x".repeat(32), "{}", NOW - 301), signed(OLD, "{}", NOW - 301)))
                 .map(header -> ((Forged) read(header, "{}")).why())
                 .satisfiesExactly(
@@ -108,7 +108,7 @@ class StripeWebhooksTest {
     void a_thin_event_is_stored_whole_unless_it_names_a_refund(String type, String object, boolean isStoredWhole) {
         String thin = "{\"id\":\"evt_1\",\"type\":\"%s\",\"related_object\":{\"id\":\"%s\"}}".formatted(type, object);
 
-        assertThat(event(thin).reply().payload().equals(thin)).isEqualTo(isStoredWhole);
+        assertThat(event(thin).response().payload().equals(thin)).isEqualTo(isStoredWhole);
         assertThat(event(thin).refundRef().providerRefundId()).isEqualTo(isStoredWhole ? null : object);
     }
 
@@ -119,7 +119,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refund.created", "refund.updated", "refund.failed", "charge.refund.updated"})
-    void an_event_of_a_refund_says_what_a_look_up_would_say(String type) {
+    void an_event_of_a_refund_says_what_a_lookup_would_say(String type) {
         ProviderEvent event = event(body(type, refund("succeeded")));
 
         assertThat(event.id()).isEqualTo("evt_1");
@@ -181,7 +181,7 @@ class StripeWebhooksTest {
                         body("charge.refunded", charge(9000, 2000, disputed)),
                         body("refund.failed", disputed),
                         body("refund.created", refund("succeeded"))))
-                .map(body -> event(body).reply().hint())
+                .map(body -> event(body).response().hint())
                 .containsExactly(hint(new Money(2000, "EUR")), hint(null), hint(null), null);
     }
 
@@ -242,7 +242,7 @@ class StripeWebhooksTest {
     void an_unreadable_event_is_stored_without_the_callers_metadata() {
         String refund = "{\"novel\":1,\"metadata\":{\"guest\":\"Miller\",\"provider_key\":\"ours\"}}";
 
-        assertThat(event(body("refund.updated", refund)).reply().payload())
+        assertThat(event(body("refund.updated", refund)).response().payload())
                 .contains("novel", "ours")
                 .doesNotContain("Miller");
     }

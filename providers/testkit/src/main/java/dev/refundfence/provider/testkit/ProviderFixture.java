@@ -18,8 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One provider's replies and webhooks for the situations that {@link ProviderSuite} tests. Every message about a refund must also carry
- * {@link #PERSONAL_DATA} in a field that the provider really has. Override the look-up and webhook methods only if the provider has these
+ * One provider's responses and webhooks for the situations that {@link ProviderSuite} tests. Every message about a refund must also carry
+ * {@link #PERSONAL_DATA} in a field that the provider really has. Override the lookup and webhook methods only if the provider has these
  * features.
  */
 public abstract class ProviderFixture {
@@ -27,7 +27,7 @@ public abstract class ProviderFixture {
     /** Stands for personal data, such as a customer's name, address or balance. */
     protected static final String PERSONAL_DATA = "Ms Private";
 
-    /** What a reply or webhook reports about the refund under test. */
+    /** What a response or webhook reports about the refund under test. */
     public enum RefundCase {
         /** Paid, exactly as requested. */
         DONE,
@@ -50,7 +50,7 @@ public abstract class ProviderFixture {
     /** The provider whose adapter is tested. */
     protected abstract ProviderType type();
 
-    /** The adapter's credentials by setting name. The suite checks that no value appears in a rendered request or a stored reply. */
+    /** The adapter's credentials by setting name. The suite checks that no value appears in a rendered request or a stored response. */
     protected abstract Map<String, String> credentials();
 
     /** The value of the provider's setting {@code account}. */
@@ -80,50 +80,50 @@ public abstract class ProviderFixture {
     }
 
     /**
-     * The provider's replies, in order, to the HTTP requests that fetch the test payment. They are used only if the adapter implements
+     * The provider's responses, in order, to the HTTP requests that fetch the test payment. They are used only if the adapter implements
      * {@link ProviderGateway#findPayment}, to test that method and {@link ProviderGateway#readPayment} against each other.
      */
     protected List<Reaction> payment() {
         throw new AssertionError("the adapter implements findPayment: override payment");
     }
 
-    /** A reply to the refund request that shows the refund as {@code reported}; null if this provider's replies cannot show that. */
-    protected abstract @Nullable Reaction reply(RefundCase reported);
+    /** A response to the refund request that shows the refund as {@code reported}; null if this provider's responses cannot show that. */
+    protected abstract @Nullable Reaction response(RefundCase reported);
 
-    /** The provider's reply when it refuses the refund request for good, because of the payment or the amount. */
-    protected abstract Reaction refusalReply();
+    /** The provider's response when it rejects the refund request for good, because of the payment or the amount. */
+    protected abstract Reaction rejectionResponse();
 
-    /** False if the provider's final refusals look like temporary ones, so that {@link #refusalReply} must lead to a manual review. */
-    protected boolean hasFinalRefusals() {
+    /** False if the provider's final rejections look like temporary ones, so that {@link #rejectionResponse} must lead to a manual review. */
+    protected boolean hasFinalRejections() {
         return true;
     }
 
-    /** The body of the provider's reply with this status (401, 403 or 429); null if that reply cannot be told from a proxy's. */
+    /** The body of the provider's response with this status (401, 403 or 429); null if that response cannot be told from a proxy's. */
     protected @Nullable String rejectionBody(int status) {
         return null;
     }
 
-    /** Replies to the requests that come before the tested one, such as for an access token, by the start of their request line. */
-    protected Map<String, Reaction> sideReplies() {
+    /** Responses to the requests that come before the tested one, such as for an access token, by the start of their request line. */
+    protected Map<String, Reaction> sideResponses() {
         return Map.of();
     }
 
-    /** Runs before each tested send or look-up. Override it if these need something that the adapter caches when it fetches the payment. */
+    /** Runs before each tested send or lookup. Override it if these need something that the adapter caches when it fetches the payment. */
     protected void prepare(ProviderGateway gateway) {}
 
-    /** The provider's reply to a look-up by {@code way} that finds our refund in the state {@code reported}. */
+    /** The provider's response to a lookup by {@code way} that finds our refund in the state {@code reported}. */
     protected Reaction found(LookupWay way, RefundCase reported) {
-        throw new AssertionError("the contract promises a look-up by " + way + ": override found");
+        throw new AssertionError("the contract promises a lookup by " + way + ": override found");
     }
 
-    /** The reply to {@link ProviderGateway#find} that shows our refund as paid. */
-    protected Reaction foundByIdAloneReply() {
+    /** The response to {@link ProviderGateway#find} that shows our refund as paid. */
+    protected Reaction foundByIdAloneResponse() {
         return found(LookupWay.PROVIDER_ID, RefundCase.DONE);
     }
 
-    /** The reply to a look-up if the provider has no such refund. */
+    /** The response to a lookup if the provider has no such refund. */
     protected Reaction notFound(LookupWay way) {
-        throw new AssertionError("the contract promises a look-up by " + way + ": override notFound");
+        throw new AssertionError("the contract promises a lookup by " + way + ": override notFound");
     }
 
     /** The secret with which {@link #signed} signs; null if the provider sends no webhooks. */

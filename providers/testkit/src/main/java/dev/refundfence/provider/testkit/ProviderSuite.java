@@ -1,7 +1,7 @@
 package dev.refundfence.provider.testkit;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutResponse;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,8 +26,8 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundFields;
 import dev.refundfence.provider.RefundFields.FieldType;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
@@ -85,17 +85,17 @@ public abstract class ProviderSuite extends ProviderFixture {
             cases.put("metadata is sent only with its setting, and resent without it", this::checkMetadata);
         }
         addSendTests(cases);
-        addReplyTests(cases, "a send", ProviderGateway::send, this::reply);
-        type().contract().lookup().ways().forEach(way -> addLookUpTests(cases, way));
+        addResponseTests(cases, "a send", ProviderGateway::send, this::response);
+        type().contract().lookup().ways().forEach(way -> addLookupTests(cases, way));
         if (type().contract().canReadRefundsOfPayment()) {
             cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
         }
         if (implementsFindPayment()) {
             cases.put("a payment is found by its id, with the amount that a read shows", this::checkFoundPayment);
             cases.put(
-                    "an unreadable reply neither finds a payment nor denies it",
-                    this::checkFindPaymentWithUnreadableReply);
-            cases.put("a malformed payment id is refused without a request", this::checkFindPaymentWithMalformedId);
+                    "an unreadable response neither finds a payment nor denies it",
+                    this::checkFindPaymentWithUnreadableResponse);
+            cases.put("a malformed payment id is rejected without a request", this::checkFindPaymentWithMalformedId);
         }
         if (webhookSecret() != null || type().contract().capabilities().webhookIsProof()) {
             addWebhookTests(cases);
@@ -175,10 +175,10 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkSuccessIsProvable() {
         ProviderContract contract = type().contract();
-        assertThat(reply(RefundCase.DONE) != null
+        assertThat(response(RefundCase.DONE) != null
                         || !contract.lookup().ways().isEmpty()
                         || contract.capabilities().webhookIsProof())
-                .as("by a reply, a look-up or a webhook that is proof")
+                .as("by a response, a lookup or a webhook that is proof")
                 .isTrue();
     }
 
@@ -205,16 +205,16 @@ public abstract class ProviderSuite extends ProviderFixture {
         if (takesKey()) {
             cases.put(
                     "a send has our key",
-                    () -> assertThat(send(refusalReply()).requests().getFirst())
+                    () -> assertThat(send(rejectionResponse()).requests().getFirst())
                             .contains(sendRequest().providerKey().value()));
         }
         cases.put(
-                "a final refusal is declined",
-                () -> assertThat(send(refusalReply()).outcome())
+                "a final rejection is declined",
+                () -> assertThat(send(rejectionResponse()).outcome())
                         .isInstanceOfSatisfying(
                                 Declined.class,
                                 declined -> assertThat(declined.reviewReason() == null)
-                                        .isEqualTo(hasFinalRefusals())));
+                                        .isEqualTo(hasFinalRejections())));
         cases.put("a provider that is not there got nothing", () -> {
             ProviderGateway gateway = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT);
             assertThat(gateway.send(renderedRequest(gateway, null)).outcome())
@@ -239,7 +239,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
         for (int status : List.of(401, 403)) {
             addAuthOrRateLimitTest(
-                    cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
+                    cases, status, "the credentials are rejected", new NotSent(StopReason.CREDENTIALS_REJECTED));
         }
     }
 
@@ -254,11 +254,11 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void addLookUpTests(Map<String, Executable> cases, LookupWay way) {
-        String name = "a look-up by " + way;
+    private void addLookupTests(Map<String, Executable> cases, LookupWay way) {
+        String name = "a lookup by " + way;
         GatewayCall lookUp = (gateway, send) -> gateway.lookUp(
                 way == LookupWay.PROVIDER_ID ? renderedRequest(gateway, sendAndGetRefundId()) : send, way);
-        addReplyTests(cases, name, lookUp, reported -> found(way, reported));
+        addResponseTests(cases, name, lookUp, reported -> found(way, reported));
         if (way == LookupWay.PROVIDER_ID) {
             cases.put("any refund is found by its id, and by no other", this::checkFindRefundById);
         } else {
@@ -272,7 +272,7 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkFindRefundById() {
         String id = sendAndGetRefundId();
-        Reaction done = foundByIdAloneReply();
+        Reaction done = foundByIdAloneResponse();
         assertThat(exchange((gateway, send) -> gateway.find(id), done, LONG_TIMEOUT)
                         .result()
                         .reports())
@@ -286,29 +286,29 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isEmpty();
     }
 
-    private void addReplyTests(
+    private void addResponseTests(
             Map<String, Executable> cases,
             String name,
             GatewayCall call,
-            Function<RefundCase, @Nullable Reaction> replies) {
+            Function<RefundCase, @Nullable Reaction> responses) {
         for (RefundCase reported : RefundCase.values()) {
-            Reaction reply = replies.apply(reported);
-            if (reply != null) {
+            Reaction response = responses.apply(reported);
+            if (response != null) {
                 cases.put(name + " shows " + reported, () -> {
-                    Exchange exchange = exchange(call, reply, LONG_TIMEOUT);
+                    Exchange exchange = exchange(call, response, LONG_TIMEOUT);
                     checkOutcomeAndEvidence(
-                            reported, exchange.outcome(), exchange.result().reply());
+                            reported, exchange.outcome(), exchange.result().response());
                 });
             }
         }
-        cases.put(name + " with an unreadable reply is unknown, and not repeated", () -> {
-            for (Reaction unreadable : unreadableReplies()) {
+        cases.put(name + " with an unreadable response is unknown, and not repeated", () -> {
+            for (Reaction unreadable : unreadableResponses()) {
                 Exchange exchange = exchange(call, unreadable, LONG_TIMEOUT);
                 assertThat(exchange.outcome()).isInstanceOf(Unknown.class);
                 assertThat(exchange.requests()).hasSize(1);
             }
         });
-        cases.put(name + " with a late reply is unknown", () -> {
+        cases.put(name + " with a late response is unknown", () -> {
             for (String part : List.of("", "HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{")) {
                 assertThat(exchange(call, hangingAfter(part), SHORT_TIMEOUT).outcome())
                         .isEqualTo(new Unknown("read_timeout"));
@@ -317,12 +317,12 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkUnreadablePayment() throws IOException {
-        for (Reaction unreadable : unreadableReplies()) {
-            try (RawServer server = new RawServer(sideReplies(), unreadable)) {
+        for (Reaction unreadable : unreadableResponses()) {
+            try (RawServer server = new RawServer(sideResponses(), unreadable)) {
                 assertThat(gateway(server.address(), LONG_TIMEOUT)
                                 .readPayment(paymentQuery())
                                 .read())
-                        .isInstanceOf(PaymentRead.NoAnswer.class);
+                        .isInstanceOf(PaymentRead.NoResponse.class);
             }
         }
     }
@@ -333,9 +333,9 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkFoundPayment() throws IOException, PaymentReadException {
-        Reaction[] replies = payment().toArray(Reaction[]::new);
-        try (RawServer forFind = new RawServer(sideReplies(), replies);
-                RawServer forRead = new RawServer(sideReplies(), replies)) {
+        Reaction[] responses = payment().toArray(Reaction[]::new);
+        try (RawServer forFind = new RawServer(sideResponses(), responses);
+                RawServer forRead = new RawServer(sideResponses(), responses)) {
             assertThat(gateway(forFind.address(), LONG_TIMEOUT).findPayment(paymentId()))
                     .returns(paymentId(), ProviderGateway.FoundPayment::providerPaymentId)
                     .returns(amount(), ProviderGateway.FoundPayment::captured);
@@ -348,10 +348,10 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void checkFindPaymentWithUnreadableReply() throws IOException {
-        Map<String, Reaction> others = new LinkedHashMap<>(sideReplies());
+    private void checkFindPaymentWithUnreadableResponse() throws IOException {
+        Map<String, Reaction> others = new LinkedHashMap<>(sideResponses());
         others.keySet().removeIf(requestLine -> requestLine.contains(paymentId()));
-        for (Reaction unreadable : unreadableReplies()) {
+        for (Reaction unreadable : unreadableResponses()) {
             try (RawServer server = new RawServer(others, unreadable)) {
                 assertThatThrownBy(() -> gateway(server.address(), LONG_TIMEOUT).findPayment(paymentId()))
                         .isInstanceOfSatisfying(
@@ -374,7 +374,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             cases.put("a webhook shows " + reported, () -> {
                 ProviderEvent event = readAuthenticEvent(event(reported));
                 // An unreadable webhook is stored whole, with its personal data, so its payload is not checked.
-                Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
+                Response evidence = event.isUnreadable() ? new Response("", null, "") : event.response();
                 checkOutcomeAndEvidence(reported, event.outcomeFor().apply(sendRequest()), evidence);
                 if (reported == RefundCase.DONE) {
                     checkWebhookNamesOurRefund(event.refundRef());
@@ -393,14 +393,14 @@ public abstract class ProviderSuite extends ProviderFixture {
                     .filter(then -> !then.equals(now))
                     .forEach(then -> assertThat(readWebhook(then, body)).isInstanceOf(WebhookMessage.Forged.class));
         });
-        cases.put("an authentic webhook that cannot be read is stored whole, or refused for its format", () -> {
+        cases.put("an authentic webhook that cannot be read is stored whole, or rejected for its format", () -> {
             String done = event(RefundCase.DONE);
             for (String body :
                     List.of("", "[]", "{}", "id=1", "<a/>", "x".repeat(5_000), done.substring(0, done.length() / 4))) {
                 if (!(readWebhook(signed(body, Instant.now()), body) instanceof WebhookMessage.WrongFormat)) {
                     ProviderEvent event = readAuthenticEvent(body);
                     assertThat(event.id()).isNotEmpty();
-                    assertThat(event.reply().payload()).isEqualTo(body);
+                    assertThat(event.response().payload()).isEqualTo(body);
                     assertThat(event.outcomeFor().apply(sendRequest())).isInstanceOf(Unknown.class);
                 }
             }
@@ -416,7 +416,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void checkOutcomeAndEvidence(RefundCase reported, ProviderOutcome outcome, @Nullable Reply evidence) {
+    private void checkOutcomeAndEvidence(RefundCase reported, ProviderOutcome outcome, @Nullable Response evidence) {
         assertThat(outcome)
                 .isInstanceOf(
                         switch (reported) {
@@ -426,27 +426,27 @@ public abstract class ProviderSuite extends ProviderFixture {
                             case IN_A_NEW_STATE, HALF_A_CENT_MORE -> Unknown.class;
                             case OTHER_AMOUNT, OTHER_CURRENCY, OTHER_PAYMENT -> Mismatch.class;
                         });
-        assertThat(Objects.requireNonNull(evidence, "the reply must be kept as evidence")
+        assertThat(Objects.requireNonNull(evidence, "the response must be kept as evidence")
                         .payload())
                 .doesNotContain(PERSONAL_DATA)
                 .doesNotContain(credentials().values());
     }
 
-    private static List<Reaction> unreadableReplies() {
+    private static List<Reaction> unreadableResponses() {
         Stream<Reaction> bodies = Stream.of("", "null", "[]", "{\"id\":", "<html>Bad Gateway</html>")
                 .flatMap(body -> Stream.of(answering(200, body), answering(400, body)));
         Stream<Reaction> statuses = Stream.of(200, 302, 400, 404, 409, 422, 500, 503)
                 .map(status -> answering(status, "{}", "Location: /elsewhere"));
-        return Stream.concat(Stream.concat(bodies, statuses), Stream.of(closingWithoutReply()))
+        return Stream.concat(Stream.concat(bodies, statuses), Stream.of(closingWithoutResponse()))
                 .toList();
     }
 
-    /** Sends the test refund, and returns the provider's id of it, as the adapter reads it from the reply. */
+    /** Sends the test refund, and returns the provider's id of it, as the adapter reads it from the response. */
     private String sendAndGetRefundId() {
         Reaction accepted = Objects.requireNonNullElseGet(
-                reply(RefundCase.DONE), () -> Objects.requireNonNull(reply(RefundCase.PENDING)));
+                response(RefundCase.DONE), () -> Objects.requireNonNull(response(RefundCase.PENDING)));
         return Objects.requireNonNull(
-                send(accepted).outcome().namedRefundId(), "a look-up by id needs a reply that has the id");
+                send(accepted).outcome().namedRefundId(), "a lookup by id needs a response that has the id");
     }
 
     private ProviderEvent readAuthenticEvent(String body) {
@@ -458,7 +458,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private WebhookMessage readWebhook(Map<String, List<String>> headers, String body) {
-        try (RawServer server = new RawServer(sideReplies(), closingWithoutReply())) {
+        try (RawServer server = new RawServer(sideResponses(), closingWithoutResponse())) {
             return type().webhookReader(settings(server.address(), LONG_TIMEOUT))
                     .read(headers, body.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
@@ -472,7 +472,7 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private Exchange exchange(GatewayCall call, Reaction reaction, Duration readTimeout) {
         try {
-            RawServer server = new RawServer(sideReplies(), reaction);
+            RawServer server = new RawServer(sideResponses(), reaction);
             ProviderGateway gateway = gateway(server.address(), readTimeout);
             ProviderResult result;
             try (server) {

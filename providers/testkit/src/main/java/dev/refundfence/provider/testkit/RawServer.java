@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An HTTP server on a plain socket, which can also send malformed, partial or no replies. It records each request
+ * An HTTP server on a plain socket, which can also send malformed, partial or no responses. It records each request
  * whole. The n-th request gets the n-th reaction, and the last reaction repeats.
  */
 public final class RawServer implements AutoCloseable {
@@ -35,7 +35,7 @@ public final class RawServer implements AutoCloseable {
 
     private final ServerSocket listener;
     private final List<Reaction> reactions;
-    private final Map<String, Reaction> sideReplies;
+    private final Map<String, Reaction> sideResponses;
     private final AtomicInteger requestCount = new AtomicInteger();
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<Socket> sockets = Collections.synchronizedList(new ArrayList<>());
@@ -47,17 +47,17 @@ public final class RawServer implements AutoCloseable {
     }
 
     /**
-     * {@code sideReplies} answers requests that are not under test, such as one for an access token, by the start of
+     * {@code sideResponses} answers requests that are not under test, such as one for an access token, by the start of
      * their request line. They are not recorded, and use up none of the {@code reactions}.
      */
-    public RawServer(Map<String, Reaction> sideReplies, Reaction... reactions) throws IOException {
-        this.sideReplies = Map.copyOf(sideReplies);
+    public RawServer(Map<String, Reaction> sideResponses, Reaction... reactions) throws IOException {
+        this.sideResponses = Map.copyOf(sideResponses);
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         this.reactions = List.of(reactions);
         threads.add(Thread.ofVirtual().start(this::acceptConnections));
     }
 
-    public static Reaction closingWithoutReply() {
+    public static Reaction closingWithoutResponse() {
         return (out, closing) -> false;
     }
 
@@ -79,7 +79,7 @@ public final class RawServer implements AutoCloseable {
         };
     }
 
-    /** An HTTP reply; the connection stays open. */
+    /** An HTTP response; the connection stays open. */
     public static Reaction answering(int status, String body, String... headers) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         String head = "HTTP/1.1 " + status + " X\r\nContent-Length: " + bytes.length + "\r\n"
@@ -143,7 +143,7 @@ public final class RawServer implements AutoCloseable {
     }
 
     private Reaction reactionTo(String request) {
-        for (Map.Entry<String, Reaction> side : sideReplies.entrySet()) {
+        for (Map.Entry<String, Reaction> side : sideResponses.entrySet()) {
             if (request.startsWith(side.getKey())) {
                 return side.getValue();
             }

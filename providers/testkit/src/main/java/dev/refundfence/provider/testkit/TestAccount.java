@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** An adapter and a webhook reader for one account at a fake provider, for a provider's own tests. */
 public final class TestAccount {
 
-    /** The connect and read time-out. It is so long that a slow machine causes no time-out. */
+    /** The connect and read timeout. It is so long that a slow machine causes no timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ProviderType type;

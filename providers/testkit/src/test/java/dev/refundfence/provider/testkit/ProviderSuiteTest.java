@@ -19,8 +19,8 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
-import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
@@ -49,7 +49,7 @@ class ProviderSuiteTest {
     }
 
     @TestFactory
-    List<DynamicTest> a_provider_without_keys_ids_or_look_ups() {
+    List<DynamicTest> a_provider_without_keys_ids_or_lookups() {
         return new Toy(ProviderContract.NO_GUARANTEES, true).keeps_its_contract();
     }
 
@@ -129,15 +129,15 @@ class ProviderSuiteTest {
                                     settings.request("/"),
                                     "POST",
                                     send.sentRequest().getBytes(StandardCharsets.UTF_8));
-                    return ProviderResult.fromHttp(http, reply -> {
-                        ParsedRefund refund = shown(reply.body());
+                    return ProviderResult.fromHttp(http, response -> {
+                        ParsedRefund refund = shown(response.body());
                         return refund != null
                                 ? refund.toResult(send, "")
                                 : new ProviderResult(
-                                        reply.body().equals("no")
+                                        response.body().equals("no")
                                                 ? new ProviderOutcome.Declined("no")
                                                 : new ProviderOutcome.Unknown("?"),
-                                        new Reply("?", null, ""));
+                                        new Response("?", null, ""));
                     });
                 }
             };
@@ -188,12 +188,12 @@ class ProviderSuiteTest {
         }
 
         @Override
-        protected RawServer.Reaction reply(RefundCase reported) {
+        protected RawServer.Reaction response(RefundCase reported) {
             return hasWebhooks && reported != RefundCase.PENDING ? null : answering(200, event(reported));
         }
 
         @Override
-        protected RawServer.Reaction refusalReply() {
+        protected RawServer.Reaction rejectionResponse() {
             return answering(200, "no");
         }
 

@@ -2,14 +2,14 @@ package dev.refundfence.provider.testkit;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.closingAfter;
-import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutResponse;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
-import dev.refundfence.provider.HttpResult.NoReply;
+import dev.refundfence.provider.HttpResult.NoResponse;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderSettings;
@@ -59,30 +59,30 @@ class SingleAttemptHttpClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST"})
     void a_server_that_accepts_and_closes_gets_one_request_on_a_fresh_connection(String method) throws Exception {
-        RawServer server = new RawServer(closingWithoutReply());
+        RawServer server = new RawServer(closingWithoutResponse());
         HttpResult answer = call(client(LONG, LONG), server.address(), method);
         server.close();
 
-        assertThat(answer).isEqualTo(new NoReply("connection_lost"));
+        assertThat(answer).isEqualTo(new NoResponse("connection_lost"));
         assertThat(server.requests()).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST"})
     void a_server_that_accepts_and_closes_gets_one_request_on_a_reused_connection(String method) throws Exception {
-        RawServer server = new RawServer(answering(200, "first"), closingWithoutReply());
+        RawServer server = new RawServer(answering(200, "first"), closingWithoutResponse());
         SingleAttemptHttpClient wire = client(LONG, LONG);
         call(wire, server.address(), method);
         HttpResult answer = call(wire, server.address(), method);
         server.close();
 
-        assertThat(answer).isEqualTo(new NoReply("connection_lost"));
+        assertThat(answer).isEqualTo(new NoResponse("connection_lost"));
         assertThat(server.requests()).hasSize(2);
     }
 
     @Test
     void the_jdk_client_alone_would_ask_twice() throws Exception {
-        RawServer server = new RawServer(closingWithoutReply());
+        RawServer server = new RawServer(closingWithoutResponse());
         HttpRequest request = HttpRequest.newBuilder(server.address()).GET().build();
         try (HttpClient client = HttpClient.newHttpClient()) {
             assertThatThrownBy(() -> client.send(request, BodyHandlers.ofString()))
@@ -119,7 +119,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void a_refused_connection_never_departed() throws Exception {
+    void a_rejected_connection_never_departed() throws Exception {
         URI nobody;
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = URI.create("http://127.0.0.1:" + taken.getLocalPort());
@@ -167,7 +167,7 @@ class SingleAttemptHttpClientTest {
             strings = {"", "HTTP/1.1 200 OK\r\n", "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nonly the beginning"})
     void the_whole_exchange_is_bounded_by_the_read_timeout(String beginning) throws Exception {
         try (RawServer server = new RawServer(hangingAfter(beginning))) {
-            assertThat(read(server.address())).isEqualTo(new NoReply("read_timeout"));
+            assertThat(read(server.address())).isEqualTo(new NoResponse("read_timeout"));
             assertThat(server.requests()).hasSize(1);
         }
     }
@@ -177,7 +177,7 @@ class SingleAttemptHttpClientTest {
             strings = {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", "HTTP/1.1 20", "what is this\r\n\r\n"})
     void half_an_answer_is_no_answer(String half) throws Exception {
         try (RawServer server = new RawServer(closingAfter(half))) {
-            assertThat(call(client(LONG, LONG), server.address(), "POST")).isEqualTo(new NoReply("connection_lost"));
+            assertThat(call(client(LONG, LONG), server.address(), "POST")).isEqualTo(new NoResponse("connection_lost"));
             assertThat(server.requests()).hasSize(1);
         }
     }
@@ -186,7 +186,7 @@ class SingleAttemptHttpClientTest {
     void a_body_larger_than_any_honest_one_is_not_read() throws Exception {
         String large = "x".repeat(SingleAttemptHttpClient.MAX_BODY_BYTES + 1);
         try (RawServer server = new RawServer(answering(200, large))) {
-            assertThat(call(client(LONG, LONG), server.address(), "GET")).isEqualTo(new NoReply("body_too_large"));
+            assertThat(call(client(LONG, LONG), server.address(), "GET")).isEqualTo(new NoResponse("body_too_large"));
         }
     }
 
@@ -199,7 +199,7 @@ class SingleAttemptHttpClientTest {
             }
         };
         try (RawServer server = new RawServer(endless)) {
-            assertThat(call(client(LONG, LONG), server.address(), "GET")).isEqualTo(new NoReply("body_too_large"));
+            assertThat(call(client(LONG, LONG), server.address(), "GET")).isEqualTo(new NoResponse("body_too_large"));
         }
     }
 
@@ -231,7 +231,7 @@ class SingleAttemptHttpClientTest {
             HttpResult answer = call(client(LONG, LONG), server.address(), "POST");
 
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(answer).isIn(new NeverSent("interrupted"), new NoReply("interrupted"));
+            assertThat(answer).isIn(new NeverSent("interrupted"), new NoResponse("interrupted"));
         }
     }
 }

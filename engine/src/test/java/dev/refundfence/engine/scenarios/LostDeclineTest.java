@@ -1,0 +1,149 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.fake.FakeProvider.Fault.RESPONSE_IS_LOST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProvider.Fault;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.stripe.StripeProvider;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.RefundState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Stripe rejects a refund of 15.00 for a low balance, and requests or responses are lost. One top-up gets the refund paid once, and no
+ * operator decides anything. The real adapter calls the fake, whose records decide.
+ */
+@Tag("service")
+@Tag("slow")
+class LostDeclineTest {
+
+    private static final int MOST_CLAIMS = 20;
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @AutoClose
+    private FakeProvider stripe;
+
+    private ProviderGateway gateway;
+    private String payment;
+    private long job;
+
+    @BeforeEach
+    void acceptRefundThatTheBalanceDoesNotCover() throws IOException {
+        stripe = FakeProvider.start("stripe");
+        gateway = new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();
+        payment = stripe.paymentId(1);
+        stripe.capture(payment, 10_000, "EUR");
+        stripe.simulateLowBalance(payment);
+        var at = new Payment.ProviderRef(LEDGER, gateway.account(), payment);
+        store.paymentIntake.register(new Payment(StoreFixture.SHOP, "order", at, new Money(10_000, "EUR")));
+        job = store.accepted("order");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "REQUEST_IS_LOST RESPONSE_IS_LOST"})
+    void a_loss_before_the_top_up_leaves_the_refund_waiting_for_the_top_up(String faults) {
+        inject(faults);
+
+        work();
+
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.INSUFFICIENT_BALANCE);
+        topUp();
+        work();
+        isPaidOnce();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "RESPONSE_IS_LOST REQUEST_IS_LOST"})
+    void a_loss_after_the_top_up_does_not_stop_the_refund(String faults) {
+        work();
+        topUp();
+        inject(faults);
+
+        work();
+
+        isPaidOnce();
+    }
+
+    @Test
+    void a_send_that_pays_after_stripe_has_forgotten_its_rejection_is_not_repeated_under_a_new_key() {
+        work();
+        topUp();
+        stripe.forgetIdempotencyKeys();
+        stripe.injectFaults(payment, RESPONSE_IS_LOST);
+        stripe.onceBeforeNextResponse(payment, () -> stripe.emptyNextRefundLists(payment, 3));
+
+        work();
+
+        isPaidOnce();
+    }
+
+    private void inject(String faults) {
+        stripe.injectFaults(
+                payment, Stream.of(faults.split(" ")).map(Fault::valueOf).toArray(Fault[]::new));
+    }
+
+    /** Makes a call every ten minutes until the refund is closed or in review. */
+    private void work() {
+        String account = gateway.account();
+        var claims =
+                new Claims(store.transactions, new Claims.Holder("worker", any -> Duration.ofHours(1)), any -> account);
+        var call = new ProviderCall(
+                new FencedCalls(
+                        store.transactions, any -> gateway.contract(), any -> account, StoreFixture.BEGIN_WITHIN),
+                new Providers(Map.of(LEDGER, gateway)),
+                new ProviderControls(store.transactions),
+                new EvidenceInbox(store.transactions),
+                () -> 0);
+        var writes = new ClosingSteps(store.transactions, "worker", any -> gateway.contract());
+        for (int round = 0;
+                round < MOST_CLAIMS && store.rows.job(job).getState().equals(RefundState.READY);
+                round++) {
+            store.rows.goesBy(job, "10 MINUTE");
+            ClaimResult claim = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
+            call.make(claim.fence(), claim.refund().nextAction());
+            writes.write(claim.fence());
+        }
+    }
+
+    private void topUp() {
+        stripe.topUp(payment);
+        new ProviderControls(store.transactions)
+                .reportTopUp(LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
+        assertThat(new LowBalances(store.transactions).releaseToppedUp(10)).containsExactly(job);
+    }
+
+    private void isPaidOnce() {
+        assertThat(stripe.paidOrPendingAmounts(payment))
+                .as("what Stripe has paid")
+                .containsExactly(1_500L);
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.refundfence.refund;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The result of accepting a refund request. Once a request is stored, repeating it gives an equivalent result. */
+public sealed interface IntakeResult {
+
+    /**
+     * This request stored the refund and reserved its amount. {@code providerKey} is our idempotency key towards the provider, and
+     * {@code at} is database time.
+     */
+    record Accepted(RefundStatus refund, String providerKey, Instant at) implements IntakeResult {}
+
+    /** The same request was stored before; {@code refund} is its current status. */
+    record AlreadyAccepted(RefundStatus refund) implements IntakeResult {}
+
+    /**
+     * The request is rejected. {@link RejectionCode#isStoredAsFailedRefund} says whether the rejection is stored as a failed refund.
+     *
+     * @param message names the field and the fix
+     * @param refundableMinor what was left of the payment when the request was first rejected, in minor units; null unless the code is
+     *     {@link RejectionCode#EXCEEDS_REFUNDABLE}
+     */
+    record Rejected(
+            RejectionCode code, String message, @Nullable Long refundableMinor) implements IntakeResult {
+
+        public Rejected(RejectionCode code, String message) {
+            this(code, message, null);
+        }
+    }
+
+    /**
+     * The caller's idempotency key (operation key) was already used for a different request. Nothing was stored.
+     *
+     * @param message names the stored refund, how this request differs from it, and what a new key would do
+     */
+    record Conflict(String message) implements IntakeResult {}
+}

@@ -1,0 +1,306 @@
+package dev.refundfence.provider.ledger;
+
+import static dev.refundfence.provider.ledger.LedgerSends.PROVIDER_KEY;
+import static dev.refundfence.provider.ledger.LedgerSends.entry;
+import static dev.refundfence.provider.ledger.LedgerSends.problem;
+import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.HttpResult.NeverSent;
+import dev.refundfence.provider.HttpResult.NoResponse;
+import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.StopReason;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The outcome of every ledger status, problem and malformed response. */
+class LedgerResponsesTest {
+
+    private static final String ID = PROVIDER_KEY.value();
+
+    private static ProviderOutcome sent(int status, String body) {
+        return LedgerResponses.sendResult(sendRequest(null), answered(status, body))
+                .outcome();
+    }
+
+    private static ProviderOutcome lookedUp(int status, String body) {
+        return LedgerResponses.lookupResult(sendRequest(null), answered(status, body))
+                .outcome();
+    }
+
+    private static HttpResult answered(int status, String body) {
+        return new Replied(status, Map.of(), body);
+    }
+
+    @Test
+    void an_entry_that_moved_the_requested_amount_succeeded() {
+        assertThat(sent(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
+        assertThat(lookedUp(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
+    }
+
+    @Test
+    void an_entry_under_way_is_pending() {
+        assertThat(sent(202, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
+        assertThat(sent(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
+        assertThat(lookedUp(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
+    }
+
+    @Test
+    void the_id_of_a_debit_is_not_found_as_a_refund() {
+        var result =
+                LedgerResponses.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
+
+        assertThat(result.outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
+    }
+
+    @Test
+    void a_webhook_says_by_when_its_refund_was_made() {
+        String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
+                .formatted(entry("OK", 1500));
+
+        assertThat(LedgerResponses.toProviderEvent("evt", LedgerBody.ofEvent(event))
+                        .refund()
+                        .createdNoLaterThan())
+                .isEqualTo("2026-11-30T12:00:00.123456Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOTHING_TO_REFUND, true", "EXCEEDS_REFUNDABLE, true", "ALREADY_SETTLED, false"})
+    void a_rejection_for_too_little_left_is_a_hint_about_the_payment(String status, boolean isHint) {
+        var result = LedgerResponses.sendResult(sendRequest(null), answered(200, entry(status, 0)));
+
+        assertThat(result.response().hint() != null).isEqualTo(isHint);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OK, nothing_to_refund",
+        "NOTHING_TO_REFUND, nothing_to_refund",
+        "EXCEEDS_REFUNDABLE, exceeds_refundable",
+        "ALREADY_SETTLED, already_settled",
+        "INSUFFICIENT_FUNDS, insufficient_funds"
+    })
+    void an_entry_that_moved_nothing_declines_a_send_and_failed_in_a_lookup(String status, String code) {
+        assertThat(sent(200, entry(status, 0))).isEqualTo(new Declined(code));
+        assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED, failed", "RETURNED, returned"})
+    void an_entry_that_was_accepted_and_ended_without_money_is_our_refund_that_failed(String status, String code) {
+        assertThat(sent(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
+        assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
+        assertThat(lookedUp(200, entry(status, 1500))).isEqualTo(new Mismatch("refunded_minor 1500"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CANCELLED", "ALREADY_REFUNDED", "BOUNCED", "ok", ""})
+    void an_unknown_status_is_unknown(String status) {
+        assertThat(sent(200, entry(status, 0))).isEqualTo(new Unknown("unknown_status_" + status));
+        assertThat(lookedUp(200, entry(status, 0))).isInstanceOf(Unknown.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OK, 1499", "OK, 1501", "OK, -1500", "NOTHING_TO_REFUND, 1500", "EXCEEDS_REFUNDABLE, 1"})
+    void another_amount_than_requested_is_a_mismatch(String status, long moved) {
+        assertThat(sent(200, entry(status, moved))).isEqualTo(new Mismatch("refunded_minor " + moved));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REFUND, DEBIT, op DEBIT",
+        "wallet-1, wallet-2, payment wallet-2/debit-1",
+        "debit-1, debit-2, payment wallet-1/debit-2",
+        "TWD, USD, amount 15.00 USD",
+        "\"amount_minor\":1500, \"amount_minor\":15, amount 0.15 TWD"
+    })
+    void an_entry_that_is_not_as_requested_is_a_mismatch(String requested, String reported, String what) {
+        String body = entry("OK", 1500).replace(requested, reported);
+
+        assertThat(((Mismatch) sent(200, body)).what()).startsWith(what);
+        assertThat(lookedUp(200, body)).isEqualTo(sent(200, body));
+    }
+
+    @Test
+    void an_entry_under_another_key_is_a_mismatch_even_if_rejected() {
+        String body = entry("NOTHING_TO_REFUND", 0).replace(ID, "other");
+
+        assertThat(sent(200, body)).isEqualTo(new Mismatch("key other (other, failed)"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"op", "status", "tx_id", "account_id", "amount_minor", "currency", "refunded_minor"})
+    void an_entry_that_lacks_a_field_proves_nothing(String field) {
+        String body = entry("OK", 1500).replace("\"" + field + "\"", "\"x\"");
+
+        assertThat(sent(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_response: [a-z_ ]+");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "null",
+                "[]",
+                "\"OK\"",
+                "<html><body>502 Bad Gateway</body></html>",
+                "{\"status\":\"OK\"",
+                "{\"status\":\"OK\",\"status\":\"OK\"}",
+                "{} {}"
+            })
+    void a_body_that_is_no_entry_proves_nothing(String body) {
+        assertThat(sent(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_response: [a-z_ ]+");
+        assertThat(lookedUp(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_response: [a-z_ ]+");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"1500\"", "1500.0", "15e2", "null", "99999999999999999999", "true"})
+    void an_amount_that_is_no_whole_number_proves_nothing(String amount) {
+        String body = entry("OK", 1500).replace("\"refunded_minor\":1500", "\"refunded_minor\":" + amount);
+
+        assertThat(sent(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_response: [a-z_ ]+");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ref_tx_invalid",
+                "currency_invalid",
+                "amount_invalid",
+                "account_unknown",
+                "account_mismatch",
+                "currency_mismatch"
+            })
+    void a_request_that_is_wrong_in_itself_is_declined(String code) {
+        assertThat(sent(422, problem(422, code))).isEqualTo(new Declined(code));
+        assertThat(lookedUp(422, problem(422, code))).isEqualTo(new Unknown("http_422_" + code));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "422, idempotency_key_conflict",
+        "422, never_heard_of",
+        "409, request_in_progress",
+        "400, body_invalid",
+        "404, not_found",
+        "405, method_not_allowed",
+        "413, body_too_large",
+        "415, media_type_unsupported",
+        "500, internal_error",
+        "503, busy"
+    })
+    void any_other_problem_leaves_the_outcome_unknown(int status, String code) {
+        assertThat(sent(status, problem(status, code))).isEqualTo(new Unknown("http_" + status + "_" + code));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 204, 301, 307, 400, 401, 403, 404, 409, 422, 429, 500, 502, 503, 504, 599})
+    void a_response_without_a_ledger_code_leaves_the_outcome_unknown(int status) {
+        assertThat(sent(status, "<html>proxy</html>")).isEqualTo(new Unknown("http_" + status));
+        assertThat(lookedUp(status, "<html>proxy</html>")).isEqualTo(new Unknown("http_" + status));
+    }
+
+    @Test
+    void only_the_ledgers_own_not_found_is_one() {
+        assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by our key"));
+        assertThat(lookedUp(410, problem(410, "not_found"))).isInstanceOf(Unknown.class);
+        assertThat(lookedUp(404, entry("OK", 1500))).isInstanceOf(Unknown.class);
+    }
+
+    @Test
+    void too_many_requests_were_not_sent_and_say_when_to_come_again() {
+        HttpResult answer = new Replied(429, Map.of("retry-after", "7"), problem(429, "rate_limited"));
+
+        assertThat(LedgerResponses.sendResult(sendRequest(null), answer).outcome())
+                .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
+        assertThat(LedgerResponses.lookupResult(sendRequest(null), answer).outcome())
+                .isInstanceOf(NotSent.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403})
+    void rejected_credentials_were_not_sent(int status) {
+        String rejection = problem(status, "signature_invalid");
+
+        assertThat(sent(status, rejection)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
+        assertThat(lookedUp(status, rejection)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
+    }
+
+    @Test
+    void signature_that_the_ledger_saw_before_leaves_the_outcome_unknown() {
+        assertThat(sent(401, problem(401, "replayed_request"))).isEqualTo(new Unknown("http_401_replayed_request"));
+        assertThat(sent(401, problem(401, "signature_expired")))
+                .isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
+    }
+
+    @Test
+    void a_call_without_a_response_has_no_evidence() {
+        ProviderResult rejected = LedgerResponses.sendResult(sendRequest(null), new NeverSent("connect_refused"));
+        ProviderResult silent = LedgerResponses.sendResult(sendRequest(null), new NoResponse("read_timeout"));
+
+        assertThat(rejected).isEqualTo(new ProviderResult(new NotSent("connect_refused"), null));
+        assertThat(silent).isEqualTo(new ProviderResult(new Unknown("read_timeout"), null));
+    }
+
+    @Test
+    void evidence_keeps_the_status_and_the_amount_but_no_balance() {
+        var heard = LedgerResponses.sendResult(sendRequest(null), answered(200, entry("OK", 1500)))
+                .response();
+
+        assertThat(heard).isNotNull();
+        assertThat(heard.statusWord()).isEqualTo("OK");
+        assertThat(heard.amount()).isEqualTo(new Money(1500, "TWD"));
+        assertThat(heard.payload()).contains("refunded_minor").doesNotContain("98765");
+    }
+
+    @Test
+    void evidence_of_any_response_is_bounded() {
+        var heard = LedgerResponses.sendResult(sendRequest(null), answered(502, "x".repeat(50_000)))
+                .response();
+
+        assertThat(heard).isNotNull();
+        assertThat(heard.statusWord()).isEqualTo("http_502");
+        assertThat(heard.amount()).isNull();
+        assertThat(heard.payload()).hasSize(4_000);
+    }
+
+    @Test
+    void a_very_long_status_is_cut_to_what_can_be_stored() {
+        String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
+        ProviderResult response = LedgerResponses.sendResult(sendRequest(null), answered(200, body));
+
+        assertThat(response.outcome())
+                .isInstanceOfSatisfying(
+                        Mismatch.class, mismatch -> assertThat(mismatch.what()).hasSizeLessThan(200));
+        assertThat(response.response().statusWord()).hasSize(64);
+        assertThat(response.response().amount()).isNull();
+    }
+}

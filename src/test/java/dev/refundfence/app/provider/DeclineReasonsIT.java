@@ -1,0 +1,196 @@
+package dev.refundfence.app.provider;
+
+import static dev.refundfence.app.support.DeclineFixture.CALLER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.support.DeclineFixture;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakeMollie;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A provider's reason for a rejection is shown, and nobody pays in another way while it leaves the debt in doubt. */
+@EndToEndTest
+@Tag("slow")
+class DeclineReasonsIT {
+
+    private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
+    private static final String TRANSFER = "Record a payment by another way";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
+
+    private static DeskClient desk;
+
+    @BeforeAll
+    static void logIn() {
+        desk = DeclineFixture.desk();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
+        reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear
+        """)
+    void no_transfer_is_offered_or_accepted_when_adyen_may_mean_that_the_customer_has_the_money(
+            String name, String reason, String state) throws InterruptedException {
+        DeclineFixture scene = rejectedByAdyen(name, reason);
+        scene.age("2 HOUR");
+
+        assertThat(scene.page(desk))
+                .doesNotContain("was not paid, because", TRANSFER)
+                .contains(reason, "Check first:")
+                .containsPattern("Possibly paid already|The customer may have this money already");
+        assertThat(OPERATORS.propose(CALLER, name, "paid_another_way", "").text("code"))
+                .isEqualTo("may_be_paid");
+        assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + name).body().findValuesAsString("reason"))
+                .contains(reason);
+        assertThat(SHOP.stateAndReason(name)).isEqualTo(state);
+        assertThat(SHOP.temporal
+                        .fetchHistory("refund/" + CALLER + "/" + name)
+                        .getHistory()
+                        .toString())
+                .doesNotContain(reason);
+    }
+
+    @Test
+    void a_transfer_is_offered_when_adyen_only_finds_the_refund_too_late() throws InterruptedException {
+        String reason = "The maximum period for this operation has expired";
+        DeclineFixture scene = rejectedByAdyen("late", reason);
+        scene.age("2 HOUR");
+
+        assertThat(scene.page(desk)).contains(reason, "was not paid, because", TRANSFER);
+    }
+
+    @Test
+    void a_new_code_of_stripe_is_doubt_until_two_operators_have_ended_the_refund() {
+        DeclineFixture scene = DeclineFixture.at(SHOP, "stripe", "new-code", 8_000);
+        SharedStack.STRIPE.rejectNext(scene.id(), "\"code\":\"a_new_code\",\"message\":\"Ask the bank.\"");
+        scene.ask();
+
+        assertThat(scene.awaitDecision()).isEqualTo("manual_review decline_unclear");
+        assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
+        assertThat(OPERATORS
+                        .get("/refunds/" + CALLER + "/" + scene.name())
+                        .raw()
+                        .body())
+                .contains("\"detail\":\"a_new_code\",\"reason\":\"Ask the bank.\"");
+        assertThat(OPERATORS
+                        .propose(CALLER, scene.name(), "paid_another_way", "")
+                        .text("code"))
+                .isEqualTo("may_be_paid");
+
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+        assertThat(scene.page(desk)).contains(TRANSFER);
+    }
+
+    @Test
+    void a_reference_that_adyen_does_not_find_can_be_corrected_once_operators_have_ended_its_refund()
+            throws InterruptedException {
+        DeclineFixture scene = rejectedByAdyen("capture-reference", "Transaction not found");
+        String right = scene.fake().paymentId(7_199);
+        scene.fake().capture(right, 8_000, "EUR");
+        String path = "/v1/payments/" + scene.name() + "/correction";
+        String body = """
+            {"provider":"adyen","provider_payment_id":"%s","captured_minor":8000,"currency":"EUR"}""".formatted(right);
+        assertThat(DeclineFixture.CLIENT.post(path, null, body).status()).isEqualTo(409);
+        scene.age("2 HOUR");
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+
+        assertThat(DeclineFixture.CLIENT.post(path, null, body).status()).isEqualTo(200);
+        String all = """
+            {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(scene.name());
+        assertThat(DeclineFixture.CLIENT
+                        .post("/v1/refunds", "right-reference", all)
+                        .status())
+                .isEqualTo(201);
+
+        new DeclineFixture(SHOP, "adyen", "right-reference", right, 8_000).deliverEvent(1);
+        SHOP.awaitState("right-reference", "succeeded");
+        assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
+        assertThat(scene.moved()).isEmpty();
+    }
+
+    @Test
+    void a_refund_above_mollies_limit_is_stopped_and_names_the_limit() {
+        Purchase purchase = partlyPaidByVoucher();
+        purchase.ask("whole", 8_000);
+        purchase.awaitDecision("whole");
+
+        assertThat(desk.open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key("whole"))
+                        .text())
+                .contains("Mollie can refund only 55.00 EUR of this payment")
+                .doesNotContainIgnoringCase("paid already");
+        assertThat(purchase.refund("whole").text("review_reason")).isEqualTo("exceeds_refundable");
+        assertThat(purchase.refund("whole").text("pending_reason"))
+                .endsWith("Mollie can refund only 55.00 EUR of this payment");
+        assertThat(desk.open("/desk/payment?caller=" + Purchase.CALLER + "&id=" + purchase.id())
+                        .text())
+                .containsPattern("Mollie can refund only \\S*55.00");
+        assertThat(purchase.request("rest", 5_500).text("code")).isEqualTo("balance_reserved");
+        assertThat(purchase.request("more", 5_501).text("code")).isEqualTo("exceeds_refundable");
+
+        purchase.cancel("whole");
+        assertThat(purchase.payment().body().path("refundable_minor").asLong()).isEqualTo(5_500);
+        assertThat(purchase.payment().body().path("provider_limit_minor").asLong())
+                .isEqualTo(5_500);
+        purchase.ask("rest", 5_500);
+        purchase.awaitSendOrStop("rest");
+        assertThat(purchase.fake().paidOrPendingAmounts(purchase.id())).containsExactly(5_500L);
+    }
+
+    @Test
+    void all_leaves_out_the_voucher() {
+        Purchase purchase = partlyPaidByVoucher();
+        String all = """
+            {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(purchase.id());
+
+        assertThat(Purchase.SHOP
+                        .post("/v1/refunds", purchase.key("all"), all)
+                        .body()
+                        .path("amount_minor")
+                        .asLong())
+                .isEqualTo(5_500);
+        purchase.awaitSendOrStop("all");
+        assertThat(purchase.fake().paidOrPendingAmounts(purchase.id())).containsExactly(5_500L);
+    }
+
+    @Test
+    void paying_the_voucher_by_hand_leaves_mollies_part_refundable() {
+        Purchase purchase = partlyPaidByVoucher();
+        purchase.ask("whole", 8_000);
+        purchase.awaitDecision("whole");
+        purchase.cancel("whole");
+
+        Purchase.approve(purchase.proposeForPayment("record_transfer", ",\"moved_minor\":2500"));
+
+        assertThat(purchase.payment().body().path("external_minor").asLong()).isEqualTo(2_500);
+        assertThat(purchase.payment().body().path("refundable_minor").asLong()).isEqualTo(5_500);
+    }
+
+    /** Of 80.00, the customer has paid 25.00 with a voucher. */
+    private static Purchase partlyPaidByVoucher() {
+        Purchase purchase = Purchase.at("mollie", 8_000);
+        ((FakeMollie) purchase.fake()).payWithVoucher(purchase.id(), 2_500);
+        return purchase;
+    }
+
+    private static DeclineFixture rejectedByAdyen(String name, String reason) throws InterruptedException {
+        DeclineFixture scene = DeclineFixture.at(SHOP, "adyen", name, 8_000);
+        ((FakeAdyen) scene.fake()).rejectNext(scene.id(), reason);
+        scene.ask();
+        scene.deliverEvent(1);
+        scene.awaitDecision();
+        return scene;
+    }
+}
