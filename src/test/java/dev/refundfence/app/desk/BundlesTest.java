@@ -84,7 +84,7 @@ class BundlesTest {
     }
 
     @Test
-    void no_key_is_missing() {
+    void no_message_key_is_missing() {
         assertThat(namedKeys())
                 .hasSizeGreaterThan(400)
                 .allSatisfy(key -> assertThat(ENGLISH).containsKey(key));
@@ -92,9 +92,9 @@ class BundlesTest {
                 .isSubsetOf(ENGLISH.keySet().stream().map(BundlesTest::kind).toList());
     }
 
-    /** The first test above extends this to Chinese. */
+    /** Checking English is enough, because another test checks that both languages have the same keys. */
     @Test
-    void every_constant_that_a_page_shows_has_its_messages() {
+    void every_displayed_constant_has_messages() {
         assertHasMessages(MoneyStatus.values(), "status.", "where.", "when.");
         assertHasMessages(ReviewReason.values(), "cause.", "about.", "advice.");
         assertHasMessages(CaseReason.values(), "cause.", "about.", "advice.");
@@ -140,7 +140,7 @@ class BundlesTest {
         String store = text(HOME.resolve("engine/src/main/java"), ".java");
 
         assertThat(all("\"((?:refund|outside|batch)\\.[a-z_]+)\"", store))
-                .contains("refund.succeeded", "outside.booked", "batch.finished")
+                .contains("refund.succeeded", "external.recorded", "batch.finished")
                 .allSatisfy(type -> assertThat(ENGLISH).containsKey("event." + type));
     }
 
@@ -159,9 +159,9 @@ class BundlesTest {
                 .toArray(Enum<?>[]::new);
     }
 
-    /** A key is named as a whole, or it is a kind that is looked up with a code which the application has. */
+    /** A key counts as used if the code contains it in full, or builds it from a prefix and a known code, as in {@code "badge." + state}. */
     @Test
-    void no_key_is_unused() {
+    void no_message_key_is_unused() {
         String sources = Stream.of(
                         ".",
                         "activities",
@@ -187,7 +187,7 @@ class BundlesTest {
     }
 
     @Test
-    void no_template_has_words_of_its_own() {
+    void templates_contain_no_hardcoded_text() {
         String markup = TEMPLATES.replaceAll("(?s)<!--.*?-->|<pre class=\"sample\">.*?</pre>|Refund Fence", "");
         String text = markup.replaceAll("(?s)\\[\\[.*?]]|&nbsp;", " ").replaceAll(TAG, " ");
         String shown = String.join("\n", all("(?s)th:(?:text|title|aria-label|placeholder)=\"([^\"]*)\"", markup))
@@ -204,23 +204,23 @@ class BundlesTest {
     }
 
     @Test
-    void no_class_has_a_sentence_of_its_own() {
+    void classes_contain_no_hardcoded_sentences() {
         String code = CODE.replaceAll("(?s)/\\*.*?\\*/|LOG\\.\\w+\\(.*?;", "");
 
         assertThat(all("\"(\\p{Lu}\\p{Ll}+ [^\"\n]*)\"", code)).isEmpty();
     }
 
     @Test
-    void only_markup_of_the_bundles_is_written_unescaped_and_its_arguments_are_escaped() {
+    void only_bundle_markup_is_rendered_unescaped() {
         assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
                 .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
         assertThat(TEMPLATES).doesNotContain("[(");
         assertThat(message("refund.of_payment.html", "\"><b>", "<i>"))
-                .isEqualTo("of payment <a href=\"&quot;&gt;&lt;b&gt;\">&lt;i&gt;</a>");
+                .isEqualTo("Original payment: <a href=\"&quot;&gt;&lt;b&gt;\">&lt;i&gt;</a>");
     }
 
     @Test
-    void every_link_to_the_desk_is_a_link_expression_and_so_gets_the_context_path() {
+    void every_desk_link_includes_context_path() {
         assertThat(all("[\\s:](?:href|src|action|formaction|hx-get)=\"([^\"]*)", TEMPLATES))
                 .allMatch(link -> link.matches("(.* )?@\\{.*|#[a-z]+|\\$\\{(dashboard|workflow)}"));
         assertThat(ENGLISH.values()).noneMatch(message -> message.contains("href=\"/"));
@@ -228,7 +228,7 @@ class BundlesTest {
 
     /** Big5 has no simplified characters. */
     @Test
-    void the_chinese_is_that_of_taiwan() {
+    void chinese_messages_use_taiwan_terms() {
         CharsetEncoder big5 = Charset.forName("Big5").newEncoder();
         String chinese = String.join("\n", CHINESE.values());
 

@@ -37,7 +37,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 @Tag("slow")
 class CallerAccessTest {
 
-    private static final String LIMITED = "limited to some callers";
+    private static final String LIMITED = "limited to certain callers";
 
     /** Method, address and body of a request about {@code shop}, for each route that a limited operator may use. */
     private static final String REQUESTS = """
@@ -161,7 +161,7 @@ class CallerAccessTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void only_the_callers_own_operator_gets_through(String template) {
+    void operator_can_access_only_assigned_callers(String template) {
         String request = new Scene().fill(template);
 
         Outcome outside = Outcome.of(outsider, request);
@@ -182,7 +182,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void every_other_route_is_rejected() {
+    void restricted_operator_is_rejected_on_other_routes() {
         var routes = desk.context.getBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
         Set<String> rejected = new TreeSet<>();
         routes.getHandlerMethods()
@@ -213,7 +213,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void forms_offer_only_the_operators_callers_and_pages() {
+    void forms_offer_only_permitted_callers_and_pages() {
         new Scene().fill("$payment");
 
         assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund/provider"))
@@ -222,7 +222,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void the_apis_document_is_open_to_a_limited_operator() {
+    void restricted_operator_can_read_api_specification() {
         assertThat(outsider.get("/operator/v1/api-docs").status()).isEqualTo(200);
     }
 
@@ -299,7 +299,7 @@ class CallerAccessTest {
                 case "payment" -> payment;
                 case "asked" -> asked;
                 case "review" -> store.rows.key(review).operationKey().value();
-                case "version" -> store.standing(review).version();
+                case "version" -> store.reviewState(review).version();
                 case "cause" -> store.rows.job(review).getReviewReason().word();
                 case "proposal" -> "" + request.proposal();
                 case "effect" -> request.effect();

@@ -62,20 +62,20 @@ class DeskDayIT {
 
     @Test
     @Order(1)
-    void an_open_page_is_told_of_a_change_and_does_not_move() {
+    void open_page_announces_change_without_reloading() {
         ann.page.clock().install();
-        assertThat(ann.open("/desk").assertAccessible().text()).contains("Nothing waits for you");
+        assertThat(ann.open("/desk").assertAccessible().text()).contains("Nothing needs your attention");
         scene.wrongAmount("return-20418", new Money(24900, "EUR"), "Arrived damaged");
 
         ann.page.clock().runFor(10_000);
         ann.page.getByText("The list has changed.").waitFor();
-        assertThat(ann.text()).contains("Nothing waits for you");
+        assertThat(ann.text()).contains("Nothing needs your attention");
         assertThat(ann.activate(ann.page.locator(".news a")).text()).contains("return-20418");
     }
 
     @Test
     @Order(2)
-    void the_bank_reference_can_be_copied_and_times_are_the_readers() {
+    void bank_reference_is_copyable_and_times_are_local() {
         scene.refunded("return-20377", AMOUNT, "Wrong size, returned in store");
         ann.page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
         ann.open(scene.page("refund", "return-20377")).assertAccessible().picture("refund");
@@ -83,8 +83,8 @@ class DeskDayIT {
         assertThat(ann.text())
                 .contains(
                         "€89.90 was refunded",
-                        "trace it by the reference " + DeskScene.ARN,
-                        "We asked Stripe about it");
+                        "trace the refund with the reference number " + DeskScene.ARN,
+                        "We checked the refund’s status with Stripe");
         ann.tabTo(ann.page.getByLabel("Copy " + DeskScene.ARN));
         ann.page.keyboard().press("Enter");
         ann.page.getByText("Copied").waitFor();
@@ -101,7 +101,7 @@ class DeskDayIT {
 
     @Test
     @Order(2)
-    void a_refund_whose_request_is_lost_is_called_neither_paid_nor_unpaid() {
+    void lost_request_is_shown_as_outcome_unknown() {
         // The pause stops the resend, so the outcome stays unknown while the page is read.
         scene.stripe.injectFaults(DeskScene.atStripe("return-20391"), FakeProvider.Fault.REQUEST_IS_LOST);
         scene.stripe.beforeRefunding(payment -> scene.shop.allowSendsTo("stripe", false));
@@ -112,8 +112,8 @@ class DeskDayIT {
             assertThat(ann.open(scene.page("refund", "return-20391"))
                             .assertAccessible()
                             .text())
-                    .contains("€89.90 Outcome unknown", "We cannot confirm yet", "do not pay the customer")
-                    .doesNotContain("not been paid", "was refunded");
+                    .contains("€89.90 Outcome unknown", "We cannot confirm yet", "do not refund the customer")
+                    .doesNotContain("not been refunded", "was refunded");
         } finally {
             scene.stripe.beforeRefunding(payment -> {});
             scene.shop.allowSendsTo("stripe", true);
@@ -123,17 +123,17 @@ class DeskDayIT {
 
     @Test
     @Order(2)
-    void a_refund_in_review_tells_the_customer_what_the_provider_has_paid() {
+    void refund_in_review_shows_amount_provider_paid() {
         assertThat(ann.open(scene.page("refund", "return-20418"))
                         .assertAccessible()
                         .text())
                 .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Check the refund")
-                .doesNotContainIgnoringCase("not confirmed");
+                .doesNotContainIgnoringCase("not confirmed", "Unconfirmed, but counted");
     }
 
     @Test
     @Order(3)
-    void forty_refunds_of_one_cause_are_sent_again_and_each_is_paid_once() {
+    void bulk_resend_pays_forty_refunds_once_each() {
         List<String> keys = IntStream.range(0, 40)
                 .mapToObj(i -> "return-" + (20500 + i * 7))
                 .toList();
@@ -142,10 +142,10 @@ class DeskDayIT {
         scene.wrongAmount("return-20431", new Money(6450, "GBP"), "Late delivery");
         decide(
                 bob.open(scene.page("refund", "return-20431"))
-                        .choose("It was paid")
-                        .type("Provider’s refund id", "re_3Qx7")
-                        .type("Amount paid", "64.50"),
-                "It was paid",
+                        .choose("Mark as refunded")
+                        .type("Provider refund ID", "re_3Qx7")
+                        .type("Amount refunded", "64.50"),
+                "Mark as refunded",
                 "Save");
         keys.subList(0, 5)
                 .forEach(key -> scene.rejectedForNow(
@@ -159,12 +159,12 @@ class DeskDayIT {
                 .isBetween(1200.0, 1700.0);
         ann.show(1280, ColorScheme.LIGHT);
         assertThat(ann.page.locator("tbody tr:has(td.num)").first().innerText()).contains("€249.00");
-        ann.follow("Decide together for “Needs a fix and a resend").assertAccessible();
-        assertThat(decide(ann, "Send it again", "Decide the selected")).contains("40 of 40 saved");
+        ann.follow("Review in bulk for “Fix a problem, then resend").assertAccessible();
+        assertThat(decide(ann, "Send the refund again", "Apply to selected")).contains("40 of 40 saved");
         ann.assertAccessible();
         assertThat(bob.open("/desk")
-                        .follow("Approve together for “Decision waits")
-                        .press("Approve the selected")
+                        .follow("Approve in bulk for “Decision awaiting")
+                        .press("Approve selected")
                         .text())
                 .contains("40 of 40 saved");
         assertThat(bob.page.reload().text()).as("the approvals are replayed").contains("40 of 40 saved");
@@ -180,13 +180,15 @@ class DeskDayIT {
         ann.open("/desk").assertAccessible().picture("inbox");
         ann.open("/desk/many?cause=fix_and_resend").picture("many");
         ann.open(scene.page("refund", "return-20431")).assertAccessible();
-        ann.open(scene.page("refund", "return-20418")).choose("It was paid").picture("decide");
+        ann.open(scene.page("refund", "return-20418"))
+                .choose("Mark as refunded")
+                .picture("decide");
         ann.open("/desk/providers").type("Reason to resume Ledger", "over").press("Resume Ledger");
     }
 
     @Test
     @Order(4)
-    void returns_orphans_dead_events_and_wrong_records_are_worked_off() {
+    void operator_resolves_returns_unmatched_events_and_wrong_records() {
         scene.stripe.capture("pi_stranger", 500, "eur");
         scene.stripe.refundInDashboard("pi_stranger", 500);
         scene.tell("stranger", "");
@@ -197,63 +199,63 @@ class DeskDayIT {
         decide(
                 bob.open("/desk/payment?caller=web-shop&id=pay-return-20500")
                         .unfold("Correct our records")
-                        .choose("A transfer was made")
-                        .type("Amount paid, in EUR", "1"),
-                "A transfer was made",
+                        .choose("Record a manual payout")
+                        .type("Payout amount, in EUR", "1"),
+                "Record a manual payout",
                 "Save");
 
         assertThat(bob.open("/desk/many?cause=orphans").text()).contains("Stripe · refunded");
         assertThat(bob.open("/desk/many?cause=events").text())
-                .contains("1 listed")
+                .contains("Showing 1")
                 .doesNotContainPattern("(refund|outside|batch)\\.[a-z]");
         assertThat(bob.open("/desk")
-                        .follow("match no refund")
+                        .follow("Unmatched provider events")
                         .type("Reason", "another caller's")
                         .press("Dismiss")
                         .text())
-                .contains("1 done.");
+                .contains("1 handled.");
         assertThat(bob.follow("not delivered")
                         .type("Reason", "it works again")
-                        .press("Deliver again")
+                        .press("Resend updates")
                         .text())
-                .contains("1 done.");
+                .contains("1 handled.");
         assertThat(bob.follow("return-20102")
                         .follow("Mark as handled")
                         .type("Reason", "wrote to her")
                         .press("Mark as handled")
                         .text())
-                .contains("1 done.");
+                .contains("1 handled.");
         ann.open("/desk")
                 .follow("Order pay-return-20500")
                 .assertAccessible()
-                .type("Why you reject it", "it was never made")
+                .type("Reason for rejecting", "it was never made")
                 .press("Reject")
-                .choose("This money did not leave");
-        ann.page.getByLabel("Money to dismiss").selectOption(new SelectOption().setIndex(1));
-        decide(ann.assertAccessible(), "This money did not leave", "Save");
-        bob.open("/desk").follow("Order pay-return-20500").press("Approve: dismiss €1.00");
+                .choose("Dismiss money that the customer did not receive");
+        ann.page.getByLabel("Entry to dismiss").selectOption(new SelectOption().setIndex(1));
+        decide(ann.assertAccessible(), "Dismiss money that the customer did not receive", "Save");
+        bob.open("/desk").follow("Order pay-return-20500").press("Approve: dismiss the entry of €1.00");
         ann.open(scene.page("refund", "return-20431"))
-                .type("Why you reject it", "Stripe names another refund")
+                .type("Reason for rejecting", "Stripe names another refund")
                 .press("Reject");
         for (String key : List.of("return-20418", "return-20431")) {
             scene.rightAmount(key);
-            decide(bob.open(scene.page("refund", key)), "Ask the provider again", "Save");
+            decide(bob.open(scene.page("refund", key)), "Check with the provider again", "Save");
             scene.shop.awaitState(key, "succeeded");
         }
-        assertThat(ann.open("/desk").text()).contains("Nothing waits for you");
+        assertThat(ann.open("/desk").text()).contains("Nothing needs your attention");
         assertThat(ann.open(scene.page("refund", "return-20102")).text())
-                .contains("JP¥12,000", "second-operator marked it as handled");
+                .contains("JP¥12,000", "second-operator marked the refund as handled");
     }
 
     @Test
     @Order(5)
-    void a_refund_above_the_approval_limit_is_counted_in_the_menu_until_it_is_approved() {
+    void menu_counts_refund_awaiting_approval() {
         scene.ask("return-30001", new Money(90_000, "CHF"), "Never arrived");
         assertThat(bob.open("/desk").page.locator("nav .count").innerText()).isEqualTo("1");
         assertThat(bob.open(scene.page("refund", "return-30001")).text())
-                .contains("CHF 900.00 Waiting for approval", "A second person checks it");
+                .contains("CHF 900.00 Awaiting approval", "A colleague needs to check your refund");
 
-        bob.follow("Check and approve").press("Approve and send");
+        bob.follow("Review and approve").press("Approve and send");
 
         assertThat(bob.page.locator("nav .count").count()).isZero();
         scene.shop.awaitState("return-30001", "succeeded");
@@ -261,7 +263,7 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void another_instance_knows_the_session_and_applies_its_own_roles() {
+    void second_instance_shares_session_but_applies_own_roles() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_0_ROLES_0", "viewer", "REFUNDS_OPERATORS_0_ROLES_1", "viewer"));
         restarted.start();
@@ -289,13 +291,13 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void a_new_password_ends_only_that_accounts_session() {
+    void password_change_ends_only_that_accounts_session() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_1_PASSWORD", "{noop}" + SharedStack.SECRET + "somebody-else"));
         restarted.start();
         try {
             bob.page.navigate(restarted.url() + "/desk");
-            assertThat(bob.text()).contains("Your session has ended");
+            assertThat(bob.text()).contains("Your session has expired");
             ann.page.navigate(restarted.url() + "/desk");
             assertThat(ann.page.url()).endsWith("/desk");
         } finally {
@@ -305,7 +307,7 @@ class DeskDayIT {
 
     @Test
     @Order(6)
-    void a_session_in_use_ends_after_twelve_hours() {
+    void active_session_ends_after_twelve_hours() {
         ann.open("/desk");
         scene.sql()
                 .sql("UPDATE SPRING_SESSION SET CREATION_TIME = CREATION_TIME - 12 * 3600000")
@@ -313,20 +315,20 @@ class DeskDayIT {
 
         ann.page.clock().runFor(10_000);
 
-        ann.page.getByText("Your session has ended.").waitFor();
+        ann.page.getByText("Your session has expired.").waitFor();
         assertThat(ann.follow("Log in again").page.url()).contains("/desk/login");
     }
 
     @Test
     @Order(6)
-    void guessing_passwords_meets_the_limit_of_the_operator_api() {
+    void password_guessing_hits_operator_api_rate_limit() {
         try (DeskBrowser guesser = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
             guesser.open("/desk/login");
             // The limit of ten a minute refills while this runs.
-            for (int guess = 0; guess < 60 && !guesser.text().contains("Too many logins"); guess++) {
+            for (int guess = 0; guess < 60 && !guesser.text().contains("Too many failed login"); guess++) {
                 guesser.enter(new Operator("viewer", "guess-" + guess));
             }
-            assertThat(guesser.text()).contains("Too many logins have failed");
+            assertThat(guesser.text()).contains("Too many failed login attempts");
         }
     }
 }

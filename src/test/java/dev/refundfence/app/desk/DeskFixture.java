@@ -31,7 +31,7 @@ import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
@@ -128,7 +128,7 @@ public final class DeskFixture implements AutoCloseable {
         beans.registerBean(Providers.class, () -> providers);
         var registrations = new Registrations(store.transactions, providers);
         beans.registerBean(
-                RefundRequests.class, () -> new RefundRequests(store.acceptances, store.payments, registrations));
+                RefundRequests.class, () -> new RefundRequests(store.refundIntake, store.payments, registrations));
         beans.registerBean(Batches.class, () -> new Batches(transactions, StoreFixture.STAFF));
         beans.registerBean(Registrations.class, () -> registrations);
         beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
@@ -144,7 +144,7 @@ public final class DeskFixture implements AutoCloseable {
         beans.registerBean(
                 RequestPools.class,
                 () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
-        beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(365)));
+        beans.registerBean(PersonalDataEraser.class, () -> new PersonalDataEraser(transactions, Duration.ofDays(365)));
 
         beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
         Recovery recovery = store.recovery();
@@ -196,7 +196,7 @@ public final class DeskFixture implements AutoCloseable {
     /** A failed refund whose send can no longer be carried out. */
     public long failed() {
         long refund = store.closedAsFailed().jobId();
-        store.rows.sendsWereBegun(refund, "2 HOUR");
+        store.rows.backdateSends(refund, "2 HOUR");
         return refund;
     }
 
@@ -233,6 +233,6 @@ public final class DeskFixture implements AutoCloseable {
 
     /** The provider proves that it has paid the refund. */
     public void paid(long refund, String providerRefundId) {
-        store.evidenceArrived(refund, new ProviderOutcome.Succeeded(providerRefundId), true);
+        store.storeWebhook(refund, new ProviderOutcome.Succeeded(providerRefundId), true);
     }
 }

@@ -50,63 +50,68 @@ class DeskIT {
     }
 
     @Test
-    void a_booking_that_contradicts_the_provider_is_rejected_and_text_from_outside_stays_text() {
+    void rejects_decision_contradicting_provider_and_escapes_external_text() {
         scene.wrongAmount("desk-paid", AMOUNT, SCRIPT);
         pageWith(ann, "desk-paid").assertAccessible().follow("desk-paid");
         assertThat(ann.text())
-                .contains("€15.00", "Provider reports another amount", "€15.01", SCRIPT)
-                .doesNotContain("has not been paid yet");
+                .contains("€15.00", "Provider reports a different amount", "€15.01", SCRIPT)
+                .doesNotContain("has not been refunded");
 
-        ann.choose("It was paid")
-                .type("Provider’s refund id", "re_desk")
-                .type("Amount paid", "1,500")
+        ann.choose("Mark as refunded")
+                .type("Provider refund ID", "re_desk")
+                .type("Amount refunded", "1,500")
                 .type("Evidence", SCRIPT)
                 .type("Reason", SCRIPT)
                 .press(SAVE)
                 .assertAccessible();
-        assertThat(ann.text()).contains("Nothing was saved. The amount must be more than zero and look like 1500.00");
+        assertThat(ann.text()).contains("Nothing was saved. Enter an amount greater than zero, such as 1500.00");
         assertThat(ann.page.getByLabel("Evidence").inputValue()).isEqualTo(SCRIPT);
-        ann.type("Amount paid", "15").press(SAVE).assertAccessible();
-        assertThat(ann.text()).contains("Nothing happens until a second person").doesNotContain("Approve:");
+        ann.type("Amount refunded", "15").press(SAVE).assertAccessible();
+        assertThat(ann.text())
+                .contains("It takes effect when someone else approves it")
+                .doesNotContain("Approve:");
         assertThat(ann.page.locator("main img, main script").count()).isZero();
         assertThat(pageWith(ann, "desk-paid").text())
-                .containsPattern("Wait Decision waits for approval Order pay-desk-paid [^€]* yours");
+                .containsPattern("Wait Decision awaiting approval Order pay-desk-paid [^€]* proposed by you");
         assertThat(pageWith(bob, "desk-paid").text())
-                .contains("Approve Decision waits for approval Order pay-desk-paid");
+                .contains("Approve Decision awaiting approval Order pay-desk-paid");
         assertThat(bob.follow("desk-paid").text())
-                .contains("Book €15.00", "Stripe said €15.01", "does not agree with this decision");
-        assertThat(bob.open("/desk/many?cause=proposed").text()).contains("Open it to approve it");
+                .contains(
+                        "Mark €15.00 as refunded",
+                        "Stripe reported €15.01",
+                        "This decision conflicts with the provider’s latest report");
+        assertThat(bob.open("/desk/many?cause=proposed").text()).contains("Open this decision to approve it");
         assertThat(bob.page.getByLabel("desk-paid").count()).isZero();
 
         assertThat(bob.open(scene.page("refund", "desk-paid"))
-                        .type("Why you reject it", "Stripe names another refund")
+                        .type("Reason for rejecting", "Stripe names another refund")
                         .press("Reject")
                         .text())
-                .contains("The decision is rejected", "which was rejected");
+                .contains("Decision rejected", "which was rejected");
         scene.rightAmount("desk-paid");
-        decide(bob, "Ask the provider again", SAVE);
+        decide(bob, "Check with the provider again", SAVE);
         scene.shop.awaitState("desk-paid", "succeeded");
         assertThat(scene.shop.booked("desk-paid")).isEqualTo("1500, reserved 0");
     }
 
     @Test
-    void of_two_operators_on_one_refund_the_later_is_shown_what_changed() {
+    void second_operator_sees_concurrent_change_to_refund() {
         scene.lowBalance("desk-both", AMOUNT);
         ann.open(scene.page("refund", "desk-both"));
-        assertThat(ann.text()).contains("Sends €15.00 to the customer", "Frees €15.00");
-        decide(bob.open(scene.page("refund", "desk-both")), "It was not paid", SAVE);
+        assertThat(ann.text()).contains("Sends €15.00 to the customer", "Adds €15.00 back to the refundable balance");
+        decide(bob.open(scene.page("refund", "desk-both")), "Mark as failed", SAVE);
 
-        assertThat(decide(ann, "Send it again", SAVE))
+        assertThat(decide(ann, "Send the refund again", SAVE))
                 .contains(
-                        "Nothing was saved. The facts changed",
+                        "Nothing was saved. The refund or payment changed",
                         "What changed",
-                        "Your decision replaces what second-operator proposed");
+                        "Your decision will replace the one that second-operator proposed");
         assertThat(ann.page.locator(".callout .timeline").innerText())
-                .contains("second-operator proposed “It was not paid")
+                .contains("second-operator proposed “Mark as failed")
                 .doesNotContain("We sent");
         assertThat(ann.page.getByLabel("Evidence").inputValue()).isEqualTo("ticket 4711");
 
-        ann.open(scene.page("refund", "desk-both")).press("Approve: release €15.00");
+        ann.open(scene.page("refund", "desk-both")).press("Approve: make €15.00 refundable again");
         assertThat(scene.shop.state("desk-both")).isEqualTo("failed");
         assertThat(scene.moved("desk-both")).isEmpty();
 
@@ -114,29 +119,32 @@ class DeskIT {
         scene.shop.awaitState("desk-anew", "succeeded");
         assertThat(ann.open(scene.page("refund", "desk-both"))
                         .unfold("Decide")
-                        .unfold("Not possible now")
+                        .unfold("Unavailable options")
                         .assertAccessible()
                         .text())
-                .contains("Possibly paid already", "for desk-anew €8.00", "Not possible now Pay it another way");
-        decide(ann, "Both are owed", SAVE);
-        bob.open(scene.page("refund", "desk-both")).press("Approve: owe €15.00");
-        ann.open(scene.page("refund", "desk-both")).unfold("Record a payment by another way");
-        decide(ann, "Pay it another way", SAVE);
+                .contains(
+                        "Possibly refunded already",
+                        "for desk-anew €8.00",
+                        "Unavailable options Refund by manual payout");
+        decide(ann, "Not a duplicate: both are owed", SAVE);
+        bob.open(scene.page("refund", "desk-both")).press("Approve: confirm that €15.00 is still owed");
+        ann.open(scene.page("refund", "desk-both")).unfold("Record a manual payout");
+        decide(ann, "Refund by manual payout", SAVE);
         assertThat(bob.open(scene.page("refund", "desk-both"))
-                        .press("Approve: close €15.00")
+                        .press("Approve: mark €15.00 as refunded another way")
                         .text())
-                .contains("Paid another way", "was paid in another way")
-                .doesNotContain("Ask for a new refund");
+                .contains("Refunded another way", "was refunded to you another way")
+                .doesNotContain("Create a new refund");
     }
 
     @Test
-    void an_approval_from_a_stale_tab_approves_nothing() {
+    void approval_from_stale_tab_has_no_effect() {
         scene.lowBalance("desk-stale", AMOUNT);
-        decide(bob.open(scene.page("refund", "desk-stale")), "It was not paid", SAVE);
+        decide(bob.open(scene.page("refund", "desk-stale")), "Mark as failed", SAVE);
         ann.open(scene.page("refund", "desk-stale"));
-        decide(bob.unfold("Propose something else"), "Send it again", SAVE);
+        decide(bob.unfold("Propose a different decision"), "Send the refund again", SAVE);
 
-        assertThat(ann.press("Approve: release").text())
+        assertThat(ann.press("Approve: make €15.00 refundable again").text())
                 .contains("Nothing was approved", "What changed", "Approve: send €15.00");
         assertThat(scene.shop.state("desk-stale")).isEqualTo("manual_review");
 
@@ -158,46 +166,46 @@ class DeskIT {
     }
 
     @Test
-    void many_are_decided_together_and_one_that_changed_is_left_alone() {
+    void bulk_decision_skips_refund_that_changed() {
         List.of("desk-many-1", "desk-many-2").forEach(key -> scene.rejectedForNow(key, AMOUNT));
         bob.open("/desk")
-                .follow("Decide together for “Needs a fix and a resend")
+                .follow("Review in bulk for “Fix a problem, then resend")
                 .follow("none")
                 .toggle("desk-many-1")
                 .toggle("desk-many-2");
-        decide(ann.open(scene.page("refund", "desk-many-2")), "It was not paid", SAVE);
+        decide(ann.open(scene.page("refund", "desk-many-2")), "Mark as failed", SAVE);
 
-        assertThat(decide(bob, "Send it again", "Decide the selected"))
-                .contains("1 of 2 saved", "desk-many-2 Not saved The facts changed");
+        assertThat(decide(bob, "Send the refund again", "Apply to selected"))
+                .contains("1 of 2 saved", "desk-many-2 Not saved The refund or payment changed");
 
         ann.open("/desk/many?cause=proposed&all=false").assertAccessible();
         assertThat(ann.page.getByLabel("desk-many-2").count())
                 .as("her own proposal")
                 .isZero();
-        assertThat(ann.toggle("desk-many-1").press("Approve the selected").text())
-                .contains("1 of 1 saved");
+        assertThat(ann.toggle("desk-many-1").press("Approve selected").text()).contains("1 of 1 saved");
         scene.shop.awaitState("desk-many-1", "succeeded");
-        assertThat(ann.press("Look again").assertAccessible().text()).contains("Refunded 1", "desk-many-1 Refunded");
+        assertThat(ann.press("Refresh").assertAccessible().text()).contains("Refunded 1", "desk-many-1 Refunded");
         assertThat(bob.page.reload().text()).as("a second click").contains("1 of 2 saved");
         assertThat(scene.moved("desk-many-1")).containsExactly(1500L);
         assertThat(scene.moved("desk-many-2")).isEmpty();
     }
 
     @Test
-    void a_resend_is_not_approved_in_passing_if_its_payment_has_an_equal_refund() {
+    void bulk_approval_excludes_resend_of_possible_duplicate() {
         scene.refunded("desk-first", AMOUNT, "damaged");
         scene.stripe.rejectNext(DeskScene.atStripe("desk-first"), "\"code\":\"balance_insufficient\"");
         scene.shop.refunds().request(new NewRefund("desk-second", "pay-desk-first", new Money(1500, "EUR")));
         scene.shop.awaitState("desk-second", "manual_review");
 
-        assertThat(decide(bob.open(scene.page("refund", "desk-second")), "Send it again", "and ask for approval"))
-                .contains("Check first", "€15.00 of this payment has already gone back", "for desk-first");
-        assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: its payment has other refunds");
+        assertThat(decide(
+                        bob.open(scene.page("refund", "desk-second")), "Send the refund again", "and request approval"))
+                .contains("Check first", "already received €15.00 back from this payment", "for desk-first");
+        assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: the payment has other refunds");
         assertThat(ann.page.getByLabel("desk-second").isChecked()).isFalse();
     }
 
     @Test
-    void difference_is_refunded_after_already_paid() {
+    void difference_can_be_refunded_after_already_paid_decision() {
         scene.shop.allowSendsTo("stripe", false);
         try {
             scene.ask("jacket", new Money(3490, "EUR"), "Too small");
@@ -210,12 +218,12 @@ class DeskIT {
         ann.open("/desk/many?cause=possible_duplicate").assertAccessible();
         assertThat(ann.open(page)
                         .unfold("Cancel this refund")
-                        .choose("Already paid")
+                        .choose("Already refunded another way")
                         .assertAccessible()
                         .text())
-                .contains("€30.00 of this payment has already gone back", "€4.90 less than this refund");
-        decide(ann, "Already paid", SAVE);
-        bob.open(page).press("Approve: close €34.90");
+                .contains("already received €30.00 back from this payment", "€4.90 less than this refund");
+        decide(ann, "Already refunded another way", SAVE);
+        bob.open(page).press("Approve: mark €34.90 as refunded another way");
 
         ann.open(page)
                 .assertAccessible()
@@ -223,7 +231,7 @@ class DeskIT {
                 .press("Refund this payment")
                 .assertAccessible();
         String key = ann.type("Reason", "shipping")
-                .press("Ask for approval")
+                .press("Request approval")
                 .page
                 .url()
                 .replaceAll(".*key=", "");
@@ -234,19 +242,19 @@ class DeskIT {
     }
 
     @Test
-    void other_money_pays_a_refund_and_its_return_is_a_case_of_the_payment() {
+    void returned_external_refund_opens_case_on_payment() {
         scene.refundedByHand("return-40212", AMOUNT);
         assertThat(ann.open(scene.page("refund", "return-40212"))
                         .assertAccessible()
                         .text())
-                .contains("Possibly paid already", "€15.00 Confirmed");
+                .contains("Possibly refunded already", "€15.00 Confirmed");
 
-        ann.choose("Already paid");
-        decide(ann.assertAccessible(), "Already paid", SAVE);
+        ann.choose("Already refunded another way");
+        decide(ann.assertAccessible(), "Already refunded another way", SAVE);
         assertThat(bob.open(scene.page("refund", "return-40212"))
-                        .press("Approve: close €15.00")
+                        .press("Approve: mark €15.00 as refunded another way")
                         .text())
-                .contains("other money from the same payment has paid it");
+                .contains("payout for the same purchase covered it");
         assertThat(scene.moved("return-40212")).containsExactly(1500L);
 
         scene.stripe.setStatusOfAllRefunds(DeskScene.atStripe("return-40212"), "failed");
@@ -256,14 +264,14 @@ class DeskIT {
                 "return-40212",
                 () -> ann.open("/desk?cause=not_paid_after_all").text().contains("return-40212"));
         assertThat(ann.follow("return-40212")
-                        .follow("Clear it up")
+                        .follow("Resolve this")
                         .assertAccessible()
                         .text())
-                .contains("Booked as paid, but now in doubt: €15.00", "Does not count");
+                .contains("Recorded as refunded, but now unconfirmed: €15.00", "Not counted");
     }
 
     @Test
-    void a_paused_provider_is_an_alert_and_its_refunds_say_why_they_wait() {
+    void paused_provider_shows_alert_and_wait_reason() {
         try {
             bob.open("/desk")
                     .follow("Providers")
@@ -271,17 +279,17 @@ class DeskIT {
                     .press("Pause Stripe");
             scene.ask("desk-paused", AMOUNT, "too small");
             assertThat(bob.open(scene.page("refund", "desk-paused")).text())
-                    .contains("has not been paid yet", "We have paused sending");
+                    .contains("has not been refunded to you yet", "We have temporarily paused refunds");
 
-            ann.open("/desk").follow("Sends to Stripe are paused").assertAccessible();
+            ann.open("/desk").follow("Refunds to Stripe are paused").assertAccessible();
             assertThat(ann.text())
                     .contains("second-operator", "their outage")
-                    .containsPattern("Stripe Paused.* On their way or held [1-9]");
+                    .containsPattern("Stripe Paused.* Scheduled, pending or on hold [1-9]");
             bob.open("/desk/providers").type("Reason to resume Stripe", "me too");
             assertThat(ann.type("Reason to resume Stripe", "it is over")
                             .press("Resume Stripe")
                             .text())
-                    .contains("have resumed");
+                    .contains("has resumed");
             scene.shop.awaitState("desk-paused", "succeeded");
 
             ann.type("Reason to pause Stripe", "again").press("Pause Stripe");
@@ -294,7 +302,7 @@ class DeskIT {
     }
 
     @Test
-    void a_refund_that_a_dispute_holds_is_listed_and_says_so() {
+    void refund_held_by_dispute_shows_reason() {
         scene.shop.allowSendsTo("stripe", false);
         try {
             scene.ask("desk-held", AMOUNT, "never came");
@@ -304,15 +312,15 @@ class DeskIT {
         }
 
         assertThat(pageWith(bob, "desk-held").follow("desk-held").text())
-                .contains("€15.00 Payment disputed", "so we hold the refund")
-                .doesNotContain("What should happen?");
+                .contains("€15.00 Payment disputed", "so the refund is on hold")
+                .doesNotContain("What do you want to do?");
 
         scene.dispute("desk-held", false);
         scene.shop.awaitState("desk-held", "succeeded");
     }
 
     @Test
-    void a_form_of_a_session_that_ended_saves_nothing_and_the_login_leads_back() {
+    void expired_session_discards_form_and_returns_after_login() {
         scene.wrongAmount("desk-ended", AMOUNT, "late");
         bob.open(scene.page("refund", "desk-ended"));
         scene.sql()
@@ -320,24 +328,24 @@ class DeskIT {
                         "UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000 WHERE PRINCIPAL_NAME = 'second-operator'")
                 .update();
 
-        assertThat(decide(bob, "Ask the provider again", SAVE))
-                .contains("Your session had ended, so nothing was saved");
+        assertThat(decide(bob, "Check with the provider again", SAVE))
+                .contains("Your session expired, so nothing was saved");
         assertThat(scene.shop.state("desk-ended")).isEqualTo("manual_review");
 
         scene.rightAmount("desk-ended");
-        assertThat(decide(bob.enter(scene.stack.operators().second()), "Ask the provider again", SAVE))
-                .contains("Your decision is applied");
+        assertThat(decide(bob.enter(scene.stack.operators().second()), "Check with the provider again", SAVE))
+                .contains("Your decision has been applied");
         scene.shop.awaitState("desk-ended", "succeeded");
     }
 
     @Test
-    void a_viewer_sees_no_button_and_a_forged_form_is_rejected() {
+    void viewer_sees_no_buttons_and_cannot_forge_forms() {
         scene.lowBalance("desk-viewed", AMOUNT);
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
             viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));
             assertThat(viewer.text())
-                    .contains("Our balance is too low", "has not been paid yet")
-                    .doesNotContain("What should happen?");
+                    .contains("Our provider balance is too low", "has not been refunded to you yet")
+                    .doesNotContain("What do you want to do?");
             String token = viewer.page.locator("[name=_csrf]").first().inputValue();
 
             for (String form : List.of(
@@ -362,7 +370,7 @@ class DeskIT {
                         .startsWith("403")
                         .contains("Your role does not allow this");
             }
-            assertThat(viewer.open(scene.page("refund", "guessed")).text()).contains("There is no such refund");
+            assertThat(viewer.open(scene.page("refund", "guessed")).text()).contains("Refund not found");
         }
     }
 

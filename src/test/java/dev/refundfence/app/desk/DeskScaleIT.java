@@ -187,7 +187,7 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void no_page_is_large_or_reads_many_rows_or_takes_more_statements_than_with_few_refunds() throws Exception {
+    void page_size_and_queries_stay_bounded_at_scale() throws Exception {
         List<String> faults = new ArrayList<>();
         System.out.println("first ms | median ms |  KB | statements with few | with many | rows read | page");
         for (String page : pages()) {
@@ -243,7 +243,7 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void month_is_added_up_and_exported_whole() throws Exception {
+    void full_month_is_totaled_and_exported() throws Exception {
         LocalDate last = LocalDate.now(ZoneOffset.UTC).minusDays(30);
         LocalDate first = last.minusDays(29);
         String month = "?when=given_back&from=" + first + "&to=" + last;
@@ -265,10 +265,10 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void statement_of_a_day_after_forty_others_is_a_small_page() throws Exception {
+    void daily_statement_stays_small_after_forty_days() throws Exception {
         for (int i = 0; i < TRIES; i++) {
             assertThat(slowPage("/desk/reconciliation/statement?id=1"))
-                    .contains("differences are open", "Another amount");
+                    .contains("differences are unresolved", "Different amount");
         }
     }
 
@@ -282,7 +282,7 @@ class DeskScaleIT {
 
     // The file is larger than the sockets' buffers, so the server cannot finish before the client reads on.
     @Test
-    void export_that_fails_midway_does_not_look_complete() throws Exception {
+    void interrupted_export_does_not_look_complete() throws Exception {
         try (InputStream file = CLIENT.send(request("/desk/find.csv").build(), BodyHandlers.ofInputStream())
                 .body()) {
             sql.execute("RENAME TABLE provider_observations TO gone");

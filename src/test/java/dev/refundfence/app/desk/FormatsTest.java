@@ -27,7 +27,7 @@ class FormatsTest {
     private static final CurrentUser USER = new CurrentUser("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
-    void a_difference_is_explained_alike_on_the_page_and_in_the_downloaded_statement() {
+    void page_and_download_explain_difference_identically() {
         for (DifferenceKind kind : DifferenceKind.values()) {
             assertThat(message("difference." + kind.word())).isEqualTo(kind.title());
             assertThat(message("explanation." + kind.word()))
@@ -39,12 +39,12 @@ class FormatsTest {
     @CsvSource(
             delimiter = '|',
             value = {"EUR|€1,234.56", "JPY|JP¥123,456", "KWD|KWD\u00a0123.456", "USD|US$1,234.56"})
-    void an_amount_has_the_sign_and_the_decimals_of_its_currency(String currency, String shown) {
+    void amount_uses_currency_symbol_and_decimals(String currency, String shown) {
         assertThat(USER.money(123_456, currency)).isEqualTo(shown);
     }
 
     @Test
-    void taiwan_dollars_show_cents_only_if_there_are_any() {
+    void taiwan_dollars_omit_zero_cents() {
         assertThat(USER.money(150_000, "TWD")).isEqualTo("NT$1,500");
         assertThat(USER.money(-150_000, "TWD")).isEqualTo("-NT$1,500");
         assertThat(USER.money(150_050, "TWD")).isEqualTo("NT$1,500.50");
@@ -52,25 +52,25 @@ class FormatsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1500", "1,500", "1,500.00", "NT$1,500", "１，５００"})
-    void taiwan_dollars_are_typed_as_they_are_shown(String amount) {
+    void taiwan_dollar_input_matches_display_format(String amount) {
         assertThat(paid(amount, "TWD").movedMinor()).isEqualTo(150_000);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1,50", "15,00", "1,5000", "0,500", "1.500", ",500", "0", "1500²"})
-    void in_taiwan_dollars_a_comma_never_begins_the_cents(String amount) {
+    void comma_is_never_decimal_separator_in_taiwan_dollars(String amount) {
         assertThatThrownBy(() -> paid(amount, "TWD")).hasMessageContaining("1500 or 1,500");
     }
 
     @ParameterizedTest
     @CsvSource({"15, '', 1500", "15.5, '', 1550", "15, JPY, 15", "0.001, KWD, 1"})
-    void a_typed_amount_is_in_major_units(String amount, String currency, long minor) {
+    void entered_amount_is_in_major_units(String amount, String currency, long minor) {
         assertThat(paid(amount, currency).movedMinor()).isEqualTo(minor);
     }
 
     @ParameterizedTest
     @CsvSource({"'1,500', ''", "1.500, ''", "0.00, ''", "-1, ''", "1e3, ''", "'', ''", "1.5, JPY", "15, EURO"})
-    void an_unclear_amount_is_rejected(String amount, String currency) {
+    void ambiguous_amount_is_rejected(String amount, String currency) {
         assertThatThrownBy(() -> paid(amount, currency)).isInstanceOf(ProblemException.class);
     }
 
@@ -84,18 +84,18 @@ class FormatsTest {
                 "/desk?a={b}",
                 "/desk?a=\r\nb"
             })
-    void a_login_leads_to_no_other_site(String next) {
+    void login_never_redirects_to_another_site(String next) {
         assertThat(LoginController.safeRedirectTarget(next)).isEqualTo("/desk");
     }
 
     @Test
-    void a_sum_of_reported_amounts_does_not_overflow() {
+    void sum_of_reported_amounts_does_not_overflow() {
         assertThat(USER.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY"))))
                 .isEqualTo("JP¥9,223,372,036,854,775,812");
     }
 
     @Test
-    void a_list_of_long_texts_is_cut_and_says_so() {
+    void long_list_is_truncated_with_notice() {
         var row = new BulkForms.Row("1", "key", "", "\"".repeat(1_000), null, Instant.EPOCH);
 
         var bulk = new BulkForms.BulkForm("decide", Collections.nCopies(40, row), List.of());

@@ -32,7 +32,7 @@ class LanguageTest {
                 "-|en",
                 "zh-TW;q=0|en"
             })
-    void the_browser_chooses_the_language(String accepted, String shown) {
+    void browser_preference_selects_language(String accepted, String shown) {
         assertThat(DeskClient.stranger(desk.address, accepted)
                         .open("/desk/login")
                         .select("html")
@@ -41,7 +41,7 @@ class LanguageTest {
     }
 
     @Test
-    void the_operators_choice_wins_and_can_be_made_before_the_login() {
+    void operator_language_choice_overrides_browser() {
         DeskClient browser = DeskClient.stranger(desk.address, "en");
         String refund = desk.page("refund", desk.failed());
 
@@ -57,21 +57,21 @@ class LanguageTest {
     }
 
     @Test
-    void a_rejection_is_told_in_chinese_and_the_stores_detail_is_marked_as_english() {
+    void chinese_error_marks_untranslated_detail_as_english() {
         DeskClient ann = new DeskClient(desk.address, "ann", "zh-TW");
         DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 
-        assertThat(form.decide("/desk/decide", "").text()).contains("沒有儲存。請選擇處理方式。");
+        assertThat(form.decide("/desk/decide", "").text()).contains("未能儲存。請選擇處理方式。");
         DeskClient.Page rejected =
                 form.send("/desk/decide", "resolution", "paid_another_way", "evidence", "", "reason", "checked");
-        assertThat(rejected.text()).contains("沒有儲存。請填寫佐證。");
+        assertThat(rejected.text()).contains("未能儲存。請填寫佐證。");
         assertThat(rejected.select("span[lang=en]").eachText()).contains("Evidence must not be empty.");
         assertThat(form.decide("/desk/decide", "paid_another_way").text()).contains("您的決定已儲存");
-        assertThat(ann.open("/desk/nowhere").text()).contains("找不到", "工作台沒有這個網址的頁面");
+        assertThat(ann.open("/desk/nowhere").text()).contains("找不到", "找不到這個頁面");
     }
 
     @Test
-    void a_page_that_a_filter_writes_is_in_the_readers_language_too() {
+    void servlet_filter_pages_use_readers_language() {
         DeskClient vera = new DeskClient(desk.address, "vera", "zh-TW");
 
         assertThat(vera.open("/desk/zone").send("/desk/decide").text()).contains("您的角色沒有這項權限");

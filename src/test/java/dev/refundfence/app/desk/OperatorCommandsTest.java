@@ -85,9 +85,10 @@ class OperatorCommandsTest {
                         "transfer under an open dispute", "payment_disputed", by -> transfer(by, Dispute.Status.OPEN)),
                 new Command("transfer after a lost dispute", "may_be_paid", by -> transfer(by, Dispute.Status.LOST)),
                 new Command("nothing moved while an outflow counts", "payout_recorded", by -> {
-                    var fence = store.sending();
-                    store.answered(fence, NextAction.SEND, new ProviderOutcome.Pending("pr-" + fence.jobId(), "slow"));
-                    return by.decision("ann", store.toReview(fence).jobId(), NOTHING_MOVED)
+                    var fence = store.newStartedSend();
+                    store.storeResponse(
+                            fence, NextAction.SEND, new ProviderOutcome.Pending("pr-" + fence.jobId(), "slow"));
+                    return by.decision("ann", store.moveToReview(fence).jobId(), NOTHING_MOVED)
                             .get();
                 }),
                 new Command(
@@ -103,7 +104,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void the_desk_and_the_api_give_the_same_answers() {
+    void desk_and_api_return_same_results() {
         List<String> wrong = new ArrayList<>();
         System.out.printf(Locale.ROOT, "%-38s | %-18s | %s%n", "command", "desk", "API");
         for (Command command : table()) {
@@ -119,7 +120,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void the_form_for_many_rejects_a_resolution_that_rests_on_facts_of_its_own() {
+    void bulk_form_rejects_decision_needing_per_refund_details() {
         assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get())
                 .isEqualTo("bulk_not_supported");
     }
@@ -127,8 +128,9 @@ class OperatorCommandsTest {
     /** Within the limit for acting alone. */
     private long smallInReview() {
         var request = StoreFixture.request(store.payment(), 100);
-        store.acceptances.accept(request);
-        return store.toReview(store.claimed(store.rows.jobId(request.key()))).jobId();
+        store.refundIntake.accept(request);
+        return store.moveToReview(store.claimed(store.rows.jobId(request.key())))
+                .jobId();
     }
 
     private long inReview() {
@@ -165,7 +167,7 @@ class OperatorCommandsTest {
     }
 
     private void hinted(long refund) {
-        store.evidenceArrived(refund, new ProviderOutcome.Succeeded("pr-" + refund), false);
+        store.storeWebhook(refund, new ProviderOutcome.Succeeded("pr-" + refund), false);
     }
 
     private void anotherRefund(long refund) {
@@ -255,7 +257,7 @@ class OperatorCommandsTest {
                         "seen",
                         Instant.EPOCH.toString(),
                         "version",
-                        store.standing(refund).version()
+                        store.reviewState(refund).version()
                     };
             return () -> answer(form.decide("/desk/decide", resolution, forged));
         }
@@ -281,12 +283,12 @@ class OperatorCommandsTest {
         // The result is at the top. Further down a page may name obstacles in the same words.
         private static String answer(Page page) {
             Map<String, String> codes = new HashMap<>(Map.of(
-                    "Your decision is applied", "applied",
+                    "Your decision has been applied", "applied",
                     "approved and applied", "applied",
-                    "until a second person approves it", "awaiting_approval",
-                    "1 refund is approved", "applied",
+                    "when someone else approves it", "awaiting_approval",
+                    "1 refund approved", "applied",
                     "Your role does not allow this", "role_missing",
-                    "look again: the effect of proposal", "review_changed"));
+                    "the effect of proposal", "review_changed"));
             List.of(
                             "self_approval",
                             "review_changed",

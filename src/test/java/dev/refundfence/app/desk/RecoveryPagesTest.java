@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryPagesTest {
 
     private static final String PAGE = "/desk/recovery";
-    private static final String BANNER = "Recovery mode is on: no refunds are sent";
+    private static final String BANNER = "Recovery mode is on. No refunds are sent";
 
     private static DeskFixture desk;
 
@@ -45,19 +45,19 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void banner_says_why_and_what_to_run() {
+    void banner_shows_cause_and_command_to_run() {
         assertThat(desk.as("vera").open("/desk/find").text()).doesNotContain(BANNER);
 
         setState("cause = 'server_changed'");
 
         assertThat(desk.as("vera").open("/desk/find").text())
-                .contains(BANNER, "The database is on a different server", "refunds recovery status");
+                .contains(BANNER, "The database has moved to a different server", "refunds recovery status");
         assertThat(desk.as("vera").open("/desk").select("main a[href=/desk/recovery]"))
                 .isNotEmpty();
     }
 
     @Test
-    void approver_starts_and_ends_it() {
+    void approver_starts_and_ends_recovery_mode() {
         Page started = desk.as("ann").open(PAGE).send(PAGE + "/start", "reason", "moving");
         assertThat(started.select("input[name=outcome]").eachAttr("value"))
                 .containsExactly("nothing_lost", "data_lost");
@@ -74,7 +74,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void viewer_cannot_end_it() {
+    void viewer_cannot_end_recovery_mode() {
         setState("cause = 'operator'");
         Page page = desk.as("vera").open(PAGE);
 
@@ -86,7 +86,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void proven_loss_offers_only_data_lost() {
+    void missing_commit_offers_only_data_lost_option() {
         setState("cause = 'commit_missing'");
 
         assertThat(desk.as("ann").open(PAGE).select("input[name=outcome]").eachAttr("value"))
@@ -94,7 +94,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void limited_operator_sees_no_detail() {
+    void restricted_operator_sees_no_recovery_details() {
         setState("cause = 'result_missing', detail = 'refund shop/RMA-5 ended as succeeded'");
         Visitor limited = new Visitor(desk).logIn("limited");
         byte[] login = ("limited:" + DeskFixture.SECRET).getBytes(UTF_8);
@@ -124,7 +124,7 @@ class RecoveryPagesTest {
                                                 .getReviewReason()
                                                 .word(),
                                         desk.key(refund).operationKey().value(),
-                                        desk.store.standing(refund).version()));
+                                        desk.store.reviewState(refund).version()));
 
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body()).contains("This change was not saved", "ended recovery mode");
@@ -132,7 +132,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void withdrawal_is_rejected_with_a_clear_page() {
+    void cancelling_is_rejected_with_clear_error_page() {
         long batch = new SampleBatch(desk.store)
                 .line("ticket-1", desk.store.payment(), "#1001", "jane@example.com")
                 .start();
@@ -143,11 +143,11 @@ class RecoveryPagesTest {
 
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body()).contains("This change was not saved");
-        assertThat(ann.get("/desk/batch/line?id=" + batch + "&line=1").body()).contains("Waiting in a batch");
+        assertThat(ann.get("/desk/batch/line?id=" + batch + "&line=1").body()).contains("Scheduled in a batch");
     }
 
     @Test
-    void data_loss_reviews_are_sent_in_bulk() {
+    void refunds_in_review_after_data_loss_allow_bulk_send() {
         long refund = desk.store.accepted();
         setState("cause = 'commit_missing'");
 

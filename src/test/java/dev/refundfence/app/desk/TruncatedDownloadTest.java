@@ -37,7 +37,7 @@ class TruncatedDownloadTest {
 
     @ParameterizedTest
     @CsvSource({"true,bug,500", "true,database,503", "false,bug,500", "false,database,503"})
-    void an_early_failure_is_an_error_and_a_late_one_cuts_the_connection(boolean atDesk, String fault, int status)
+    void early_failure_returns_error_and_late_failure_disconnects(boolean atDesk, String fault, int status)
             throws Exception {
         mappings.registerMapping(
                 mapping,

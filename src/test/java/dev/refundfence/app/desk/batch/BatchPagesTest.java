@@ -59,13 +59,13 @@ class BatchPagesTest {
     }
 
     @Test
-    void the_preview_follows_the_check_and_says_whether_the_balance_covers_the_batch() {
+    void preview_shows_whether_balance_covers_batch() {
         assertThat(ann.open(page).text()).contains("0 of 2 lines checked");
         check();
         assertThat(ann.open(page).text())
-                .contains("1 refund for €15.00", "Check again", "look in the provider’s dashboard");
+                .contains("1 refund for €15.00", "Check again", "See the provider’s dashboard");
         assertThat(ann.open("/desk/batch/lines?id=" + id).text())
-                .contains("€15.00 Will be paid", "3 pay-typo Rejected operation_key is missing");
+                .contains("€15.00 Will be refunded", "3 pay-typo Rejected operation_key is missing");
 
         set("totals = JSON_SET(totals, '$[0].balanceMinor', 1000)");
         assertThat(ann.open(page).text()).contains("€10.00 €5.00 short", "does not cover this batch");
@@ -74,7 +74,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void the_preview_shows_each_lines_provider_fields_and_rejects_those_that_the_provider_lacks() {
+    void preview_shows_provider_fields_and_rejects_unsupported_ones() {
         var request = new BatchLine.Request(
                 new OperationKey("f-" + payment),
                 payment,
@@ -100,23 +100,23 @@ class BatchPagesTest {
 
         assertThat(bob.open("/desk/batch?id=" + withFields).text())
                 .contains(
-                        "This file has fields for the provider",
-                        "This file has metadata: metadata.guest.",
-                        "Let the seller keep the transfer",
-                        "provider_fields.reverse_transfer is not known at the payment's provider");
+                        "This file sets provider fields",
+                        "This file includes metadata: metadata.guest.",
+                        "The seller keeps the transfer",
+                        "provider_fields.reverse_transfer is not supported by the payment's provider");
     }
 
     @Test
-    void the_preview_says_what_the_batch_leaves_of_the_daily_limit() {
+    void preview_shows_remaining_daily_limit() {
         check();
-        assertThat(ann.open(page).text()).contains("batches of shop can still refund €3.00 today");
+        assertThat(ann.open(page).text()).contains("batches for shop can refund up to €3.00 more today");
 
         set("totals = JSON_SET(totals, '$[0].amount.minor', " + (DeskFixture.DAILY_LIMIT + 100) + ")");
-        assertThat(ann.open(page).text()).contains("exceeds what the daily limit of shop leaves for batches by €3.00");
+        assertThat(ann.open(page).text()).contains("€3.00 over the amount that shop can still refund in batches today");
     }
 
     @Test
-    void batch_without_a_name_is_linked_by_its_number() {
+    void unnamed_batch_is_linked_by_number() {
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, null, "", List.of("payment_id"), ",");
         List<BatchLine> lines =
                 List.of(new BatchLine.Invalid(2, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
@@ -130,7 +130,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void a_stuck_batch_is_named_on_every_page_until_it_moves() {
+    void stuck_batch_is_flagged_on_every_page() {
         var monitor = desk.context.getBean(StallMonitor.class);
         set("changed_at = changed_at - INTERVAL 3 MINUTE");
         try {
@@ -145,34 +145,33 @@ class BatchPagesTest {
     }
 
     @Test
-    void an_unknown_caller_is_rejected() {
+    void unknown_caller_is_rejected() {
         assertThat(ann.open("/desk/batches/columns?caller=nobody&file=none").text())
                 .contains("must be one of refunds.callers");
     }
 
     @Test
-    void the_uploader_cannot_approve() {
+    void uploader_cannot_approve_own_batch() {
         check();
         assertThat(ann.open(page).send("/desk/batch/approve").text()).contains("The batch was not approved");
         assertThat(batch().state()).isEqualTo(BatchState.CHECKED);
     }
 
     @Test
-    void a_cancel_that_was_confirmed_before_the_approval_is_asked_again() {
+    void cancel_needs_reconfirmation_after_batch_is_approved() {
         check();
         DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
-        assertThat(bob.open(page).send("/desk/batch/approve").text())
-                .contains("0 of 1 refunds paid", "Expected to end");
+        assertThat(bob.open(page).send("/desk/batch/approve").text()).contains("0 of 1 refunded", "Expected to finish");
 
         DeskClient.Page again = confirmation.send("/desk/batch/cancel", "reason", "wrong file");
-        assertThat(again.text()).contains("started meanwhile", "Will not be paid");
+        assertThat(again.text()).contains("started after you opened the page", "Will not be refunded");
         assertThat(batch().state()).isEqualTo(BatchState.RUNNING);
         assertThat(again.send("/desk/batch/cancel", "reason", "wrong file").text())
                 .contains("Cancelled by ann", "wrong file");
     }
 
     @Test
-    void a_resume_does_not_end_a_pause_that_its_page_did_not_show() {
+    void stale_page_cannot_resume_newer_pause() {
         check();
         bob.open(page).send("/desk/batch/approve");
         DeskClient.Page first = pauseAs(bob);
@@ -184,7 +183,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void every_pause_has_its_cause_and_its_next_step_and_is_in_the_inbox() {
+    void paused_batch_shows_cause_and_next_step() {
         check();
         bob.open(page).send("/desk/batch/approve");
         pauseAs(bob);
@@ -200,22 +199,22 @@ class BatchPagesTest {
         }
 
         set("pause = 'low_balance'");
-        assertThat(bob.open(page).text()).contains("has not come yet need another €15.00");
+        assertThat(bob.open(page).text()).contains("are still queued need another €15.00");
     }
 
     @Test
-    void lines_that_are_rejected_before_or_after_the_approval_stay_in_the_inbox_until_they_are_handled() {
-        String alert = payment + ".csv has left lines unpaid";
+    void rejected_lines_stay_in_inbox_until_handled() {
+        String alert = payment + ".csv has lines that were not refunded";
         check();
         bob.open(page).send("/desk/batch/approve");
         store.asOwner("UPDATE payments SET captured_minor = 100 WHERE payment_id = '" + payment + "'");
         submitLines();
-        assertThat(ann.open("/desk").text()).contains(alert, "Lines not paid: 2");
+        assertThat(ann.open("/desk").text()).contains(alert, "Lines not refunded: 2");
 
         DeskClient.Page outdated = ann.open(page);
         new Withdrawals(store.transactions).withdrawLine(id, 1, "bob", "voucher");
         DeskClient.Page current = outdated.send("/desk/batch/handled", "reason", "a typo");
-        assertThat(current.text()).contains("Nothing was changed", "Lines not paid: 1");
+        assertThat(current.text()).contains("Nothing was changed", "Lines not refunded: 1");
         current.send("/desk/batch/handled", "reason", "a typo");
         runner().countUnpaidLines();
 
@@ -223,7 +222,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void a_preview_that_nobody_approves_is_cancelled_after_a_week_and_stays_in_the_inbox() {
+    void unapproved_preview_is_cancelled_after_one_week() {
         check();
         DeskClient.Page preview = bob.open(page);
         set("changed_at = changed_at - INTERVAL 6 DAY");
@@ -235,13 +234,15 @@ class BatchPagesTest {
 
         assertThat(preview.send("/desk/batch/approve").text()).contains("Nothing was changed", "within 7 days");
         submitLines();
-        assertThat(ann.open("/desk").text()).contains(payment + ".csv has left lines unpaid Lines not paid: 2");
+        assertThat(ann.open("/desk").text())
+                .contains(payment + ".csv has lines that were not refunded Lines not refunded: 2");
 
-        assertThat(ann.open(page).send("/desk/batch/check-again").text()).contains("The unpaid lines of batch " + id);
+        assertThat(ann.open(page).send("/desk/batch/check-again").text())
+                .contains("retries the lines that batch " + id);
     }
 
     @Test
-    void each_warning_has_its_own_unticked_checkbox() {
+    void each_warning_has_its_own_unchecked_checkbox() {
         long tickets = uploadWithWarnings();
         DeskClient.Page preview = bob.open("/desk/batch?id=" + tickets);
 
@@ -251,8 +252,8 @@ class BatchPagesTest {
         assertThat(preview.text())
                 .contains(
                         "Up to 4 refunds for €37.00",
-                        "If no warning is confirmed: 1 refund for €10.00",
-                        "3 lines for €27.00 may not be owed",
+                        "Without the lines that have warnings: 1 refund for €10.00",
+                        "3 refunds for €27.00 may not be owed",
                         "The file shows a refund or chargeback 2 lines, €17.00",
                         "Same payment and amount as an earlier line 2 lines, €20.00")
                 .doesNotContain("Approve and send");
@@ -268,11 +269,11 @@ class BatchPagesTest {
             &confirm=REFUNDED_IN_FILE                      | 2 refunds for €17.00 | 2 lines for €20.00 | 1001 1004
             &confirm=REPEATS_LINE&confirm=REFUNDED_IN_FILE | 4 refunds for €37.00 | Confirmed          | 1001 1002 1003 1004
             """)
-    void only_lines_with_all_warnings_ticked_are_submitted(String ticked, String paid, String rest, String orders) {
+    void only_lines_with_all_warnings_confirmed_are_submitted(String ticked, String paid, String rest, String orders) {
         long tickets = uploadWithWarnings();
 
         DeskClient.Page dialog = bob.open("/desk/batch/approve?id=" + tickets + ticked);
-        assertThat(dialog.text()).contains("Will be paid " + paid + " ", rest);
+        assertThat(dialog.text()).contains("Will be refunded " + paid + " ", rest);
         dialog.send("/desk/batch/approve");
         submitLines();
 
@@ -286,9 +287,10 @@ class BatchPagesTest {
         long tickets = uploadWithWarnings();
         bob.open("/desk/batch/approve?id=" + tickets + "&confirm=REPEATS_LINE").send("/desk/batch/approve");
         submitLines();
-        assertThat(ann.open("/desk").text()).contains(payment + ".csv has left lines unpaid Lines not paid: 2");
+        assertThat(ann.open("/desk").text())
+                .contains(payment + ".csv has lines that were not refunded Lines not refunded: 2");
         assertThat(ann.open("/desk/batch/lines?verdict=REJECTED&id=" + tickets).text())
-                .contains("without confirming this line’s warnings", "The file shows a refund or chargeback");
+                .contains("This line’s warnings were not confirmed", "The file shows a refund or chargeback");
 
         DeskClient.Page filling = ann.open("/desk/batch?id=" + tickets).send("/desk/batch/check-again");
         long again =
@@ -302,11 +304,11 @@ class BatchPagesTest {
         bob.open("/desk/batch/approve?id=" + again + ticked).send("/desk/batch/approve");
         submitLines();
         assertThat(submittedOrders(again)).containsExactly("1003", "1004");
-        assertThat(ann.open("/desk").text()).doesNotContain(payment + ".csv has left lines unpaid");
+        assertThat(ann.open("/desk").text()).doesNotContain(payment + ".csv has lines that were not refunded");
     }
 
     @Test
-    void lists_show_the_order_and_customer_instead_of_an_exports_key() {
+    void lists_show_order_and_customer_instead_of_generated_key() {
         long tickets = uploadExport(List.of(ticket(1001, 1_000, false)));
 
         DeskClient.Page list = ann.open("/desk/batch/lines?id=" + tickets);
@@ -320,15 +322,15 @@ class BatchPagesTest {
         long tickets = startTwelveTickets();
 
         DeskClient.Page pause = bob.open("/desk/batch/pause?id=" + tickets);
-        assertThat(pause.text()).contains("Can still be paid 10 refunds are open", "Will wait 2 lines");
+        assertThat(pause.text()).contains("May still be refunded 10 refunds are in progress", "Will be paused 2 lines");
         assertThat(pause.send("/desk/batch/pause").text())
-                .contains("Paused by bob", "10 refunds are open and can still be paid");
+                .contains("Paused by bob", "10 refunds are still in progress and may go through");
         assertThat(bob.open("/desk/batch/cancel?id=" + tickets).text())
-                .contains("Can still be paid 10 refunds are open", "Will not be paid 2 lines");
+                .contains("May still be refunded 10 refunds are in progress", "Will not be refunded 2 lines");
     }
 
     @Test
-    void withdrawn_lines_are_counted_and_listed() {
+    void cancelled_lines_are_counted_and_listed() {
         long tickets = startTwelveTickets();
         var withdrawals = new Withdrawals(store.transactions);
         int submittedLine = 2;
@@ -337,19 +339,20 @@ class BatchPagesTest {
         withdrawals.withdrawLine(tickets, waitingLine, "ann", "voucher");
 
         DeskClient.Page progress = ann.open("/desk/batch?id=" + tickets);
-        assertThat(progress.text()).contains("0 of 10 refunds paid", "Withdrawn 2");
+        assertThat(progress.text()).contains("0 of 10 refunded", "Cancelled permanently 2");
         DeskClient.Page list = ann.open(progress.select("#withdrawn").attr("href"));
         assertThat(orders(list)).containsExactly("#1002", "#1012");
-        assertThat(list.select("td .badge").eachText()).containsOnly("Withdrawn");
+        assertThat(list.select("td .badge").eachText()).containsOnly("Cancelled permanently");
     }
 
     @Test
-    void preview_leaves_out_withdrawn_lines() {
+    void preview_omits_cancelled_lines() {
         long tickets = uploadWithWarnings();
         new Withdrawals(store.transactions).withdrawLine(tickets, 4, "ann", "voucher");
 
         assertThat(bob.open("/desk/batch?id=" + tickets).text())
-                .contains("Up to 3 refunds for €30.00", "Withdrawn 1", "refund or chargeback 1 line, €10.00");
+                .contains(
+                        "Up to 3 refunds for €30.00", "Cancelled permanently 1", "refund or chargeback 1 line, €10.00");
     }
 
     /** Order 1002 repeats the first line, 1004 is refunded in the file, and 1003 has both warnings. */

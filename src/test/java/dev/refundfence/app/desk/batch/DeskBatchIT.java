@@ -49,7 +49,7 @@ class DeskBatchIT {
     }
 
     @Test
-    void a_cancelled_festival_is_paid_once_with_one_approval_and_one_top_up() throws IOException {
+    void mass_refund_needs_one_approval_and_one_top_up() throws IOException {
         List<String> tickets = keys("festival-", 80);
         tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 8_950, "eur"));
         scene.refunded("festival-early", new Money(4_000, "EUR"), "asked by phone");
@@ -72,16 +72,16 @@ class DeskBatchIT {
             ann.open("/desk/batches").follow("Upload a file").assertAccessible();
             assertThat(upload(ann, "operation_key,<img src=x>\r\n1,2\r\n".getBytes(UTF_8))
                             .text())
-                    .contains("nothing of it is paid", "missing columns: payment_id", "<img src=x>");
+                    .contains("no refunds were sent", "missing columns: payment_id", "<img src=x>");
             awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds for €7,200.00");
             assertThat(ann.assertAccessible().text())
                     .contains(
-                            "1 line for €40.00 may not be owed",
-                            "3 lines are rejected",
-                            "counting the lines above",
-                            "festival-typo fair-77 12,50 Rejected No such payment is known",
+                            "1 refund for €40.00 may not be owed",
+                            "3 lines were rejected",
+                            "after subtracting earlier lines",
+                            "festival-typo fair-77 12,50 Rejected We cannot find this payment",
                             "<img src=x>",
-                            "another person must approve it")
+                            "someone else must approve it")
                     .doesNotContain("Approve and send");
             String page = ann.page.url().substring(scene.stack.applicationUrl().length());
             assertThat(scene.shop.storedRefunds("festival-")).isOne();
@@ -89,46 +89,46 @@ class DeskBatchIT {
             scene.shop.capture("fair-77", 5_000, "EUR");
 
             bob.open("/desk")
-                    .follow("Batch summer-festival.csv waits for approval")
+                    .follow("Batch summer-festival.csv is awaiting approval")
                     .picture("batch-preview");
             assertThat(bob.press("Review the total").text())
-                    .contains("80 refunds for €7,160.00", "1 line for €40.00, which goes to the inbox");
+                    .contains("80 refunds for €7,160.00", "1 line for €40.00, which will move to the inbox");
             ann.open(pathOf(bob)).assertAccessible();
-            bob.follow("Back to the batch").toggle("The customer may already have this money");
+            bob.follow("Back to the batch").toggle("the customer may already have this money");
             bob.press("Review the total").press("Approve and send €7,200.00");
 
             // Her page follows by itself.
             awaitText(ann.open(page), "Our balance at Stripe is too low");
-            awaitText(ann, "Needs a fix and a resend");
+            awaitText(ann, "Fix a problem, then resend");
             ann.assertAccessible().picture("batch-paused");
             assertThat(bob.open("/desk").text()).contains("Batch summer-festival.csv is paused");
             unfunded.forEach(key -> scene.stripe.topUp(DeskScene.atStripe(key)));
-            bob.open(page).type("How the balance at Stripe was topped up", "transfer 4711");
-            bob.press("Report the top-up and go on");
-            awaitText(ann, "80 of 81 refunds paid");
+            bob.open(page).type("How funds were added at Stripe", "transfer 4711");
+            bob.press("Confirm the top-up and resume");
+            awaitText(ann, "80 of 81 refunded");
 
-            ann.follow("Stop refreshing").follow("Decide together for “Needs a fix and a resend");
-            assertThat(DeskScene.decide(ann, "Send it again", "Decide the selected"))
+            ann.follow("Stop refreshing").follow("Review in bulk for “Fix a problem, then resend");
+            assertThat(DeskScene.decide(ann, "Send the refund again", "Apply to selected"))
                     .contains("1 of 1 saved");
             bob.open(scene.page("refund", declined)).press("Approve: ").follow("Batch " + page.replaceAll("\\D", ""));
             awaitText(ann.open(page), "Finished");
-            List<String> result = ann.assertAccessible().download("Download the result");
+            List<String> result = ann.assertAccessible().download("Download the results");
 
             assertThat(result).hasSize(85).noneMatch(line -> line.contains(";=1+1"));
             assertThat(result).filteredOn(line -> line.contains(";paid;")).hasSize(81);
             assertThat(result).filteredOn(line -> line.contains(";rejected;")).hasSize(3);
-            assertThat(ann.follow("Find its refunds").text()).contains("€7,200.00", "81 refunds");
+            assertThat(ann.follow("View this batch’s refunds").text()).contains("€7,200.00", "81 refunds");
             assertThat(bob.open("/desk/audit?action=export").text()).contains("batch-" + page.replaceAll("\\D", ""));
 
             // The payment fair-77 is known by now, so the same file gets a new preview.
             awaitText(upload(ann, file.getBytes(UTF_8)), "1 refund for €12.50");
-            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no new one was made");
-            assertThat(ann.text()).contains("Asked for before 81");
+            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no new batch was created");
+            assertThat(ann.text()).contains("Already requested 81");
             assertThat(ann.follow("Cancel the batch")
                             .type("Reason", "paid by transfer")
                             .press("Cancel the batch")
                             .text())
-                    .contains("Nothing was paid");
+                    .contains("No refunds were sent");
             ann.open("/desk/batches").assertAccessible();
         }
         assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8_950L));
@@ -137,7 +137,7 @@ class DeskBatchIT {
     }
 
     @Test
-    void stripes_export_is_paid_with_one_upload_and_without_javascript() throws IOException {
+    void stripe_export_is_refunded_without_javascript() throws IOException {
         List<String> orders = keys("gala-", 12);
         List<String> rows = new ArrayList<>();
         for (String order : orders) {
@@ -151,32 +151,33 @@ class DeskBatchIT {
         try (DeskBrowser ann = scene.ann();
                 DeskBrowser bob = scene.bob()) {
             uploadExport(bob, rows);
-            assertThat(ann.open(pathOf(bob)).text()).contains("This file waits no longer");
+            assertThat(ann.open(pathOf(bob)).text()).contains("This upload is no longer available");
             assertThat(bob.text()).contains("The file has 13 lines", "Failed 1 line Paid 12 lines", "<b>Gala</b>");
-            bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion", "Winter gala");
-            assertThat(bob.press("Check and show the preview").text()).contains("without a separator for thousands");
-            bob.choose("All that is left").press("Check and show the preview");
+            bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion name", "Winter gala");
+            assertThat(bob.press("Check and show the preview").text()).contains("or a thousands separator");
+            bob.choose("whole refundable balance").press("Check and show the preview");
 
             String page = pathOf(bob);
             awaitText(ann.open(page), "12 refunds for €540.00");
-            assertThat(ann.assertAccessible().text()).contains("Left out 1").doesNotContain("is rejected");
+            assertThat(ann.assertAccessible().text()).contains("Excluded 1").doesNotContain("was rejected");
             awaitText(ann.press("Approve and send €540.00"), "Finished");
-            List<String> result = bob.open(page).download("Download the result");
+            List<String> result = bob.open(page).download("Download the results");
             assertThat(result)
                     .filteredOn(line -> line.contains(",paid,succeeded,45.00,45.00,EUR,"))
                     .hasSize(12);
             assertThat(result).noneMatch(line -> line.contains("@example.com"));
             assertThat(result.get(1)).contains(",skipped,", ",Status: failed,");
 
-            uploadExport(ann, rows.reversed()).assertAccessible().type("Occasion", "winter-gala");
+            uploadExport(ann, rows.reversed()).assertAccessible().type("Occasion name", "winter-gala");
             ann.select("Column with the status", "Captured").press("Check and show the preview");
-            assertThat(ann.text()).contains("Tick the statuses", "true 12 lines false 1 line");
-            awaitText(ann.toggle("false").press("Check and show the preview"), "Asked for before");
-            assertThat(ann.text()).contains("Asked for before 12", "Left out 1");
+            assertThat(ann.text()).contains("Select the statuses", "true 12 lines false 1 line");
+            awaitText(ann.toggle("false").press("Check and show the preview"), "Already requested");
+            assertThat(ann.text()).contains("Already requested 12", "Excluded 1");
             ann.follow("Cancel the batch").type("Reason", "nothing new").press("Cancel the batch");
 
             String waiting = pathOf(uploadExport(ann, rows));
-            assertThat(ann.press("Delete the file").open(waiting).text()).contains("This file waits no longer");
+            assertThat(ann.press("Delete the file").open(waiting).text())
+                    .contains("This upload is no longer available");
         }
         assertThat(orders).allSatisfy(order -> assertThat(scene.moved(order)).containsExactly(4_500L));
     }
@@ -198,7 +199,7 @@ class DeskBatchIT {
     }
 
     @Test
-    void in_chinese_a_batch_is_paused_resumed_and_cancelled_and_pays_nothing() throws IOException {
+    void batch_pause_resume_and_cancel_work_in_chinese() throws IOException {
         List<String> tickets = keys("concert-", 5);
         tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 300_000, "twd"));
         String file = "operation_key,provider,provider_payment_id,captured,amount,reason,currency\r\n"
@@ -212,20 +213,20 @@ class DeskBatchIT {
                 DeskBrowser bob = inChinese(scene.stack.operators().second())) {
             assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "商店", "上傳並檢查")
                             .text())
-                    .contains("整份檔案不受理", "CSV UTF-8");
+                    .contains("整份檔案已拒絕", "CSV UTF-8");
             awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "商店", "上傳並檢查"), "5 筆退款，共 NT$7,500");
-            assertThat(ann.text()).contains("金額必須大於零", "必須由其他人覆核");
+            assertThat(ann.text()).contains("金額必須大於零", "必須由其他人核准");
 
-            bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible();
+            bob.open("/desk").follow("批次 演唱會.csv 待核准").assertAccessible();
             assertThat(bob.press("核准並送出 NT$7,500").assertAccessible().text())
-                    .contains("Stripe 已暫停送出")
+                    .contains("已暫停向 Stripe 送出退款")
                     .doesNotContain("預計");
             tickets.forEach(key -> scene.shop.await("a refund", key, () -> scene.shop.storedRefunds(key) == 1));
-            assertThat(bob.follow("暫停").assertAccessible().text()).contains("有 5 筆退款尚未結案");
-            assertThat(bob.press("確定暫停批次").text()).contains("暫停了這個批次", "仍可能支付");
-            assertThat(bob.press("恢復送出").text()).contains("支付中");
+            assertThat(bob.follow("暫停").assertAccessible().text()).contains("有 5 筆退款正在進行中");
+            assertThat(bob.press("確定暫停批次").text()).contains("暫停了這個批次", "仍在進行中，可能會完成");
+            assertThat(bob.press("恢復送出").text()).contains("退款送出中");
             bob.follow("所有列").assertAccessible().follow("回到批次");
-            assertThat(bob.follow("取消批次").assertAccessible().text()).contains("有 5 筆退款尚未結案", "尚未提交的 0 列");
+            assertThat(bob.follow("取消批次").assertAccessible().text()).contains("有 5 筆退款正在進行中", "仍在排隊的 0 列");
             bob.type("原因", "改為延期").press("確定取消批次");
             scene.shop.allowSendsTo("stripe", true);
 

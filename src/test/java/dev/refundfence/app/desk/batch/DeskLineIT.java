@@ -44,7 +44,7 @@ class DeskLineIT {
     }
 
     @Test
-    void support_withdraws_one_line_of_a_paused_batch() {
+    void support_cancels_one_line_of_paused_batch() {
         IntStream.rangeClosed(1, LINES)
                 .filter(n -> n != JAMAL)
                 .forEach(n -> scene.stripe.capture(DeskScene.atStripe(key(n)), 4_500, "eur"));
@@ -61,29 +61,31 @@ class DeskLineIT {
             assertThat(ann.search("ja").assertAccessible().text()).contains("jane.doe@", "jamal.khan@");
             assertThat(ann.search("pay-" + key(JAMAL)).assertAccessible().text())
                     .contains("What you can tell the customer", "Your refund of €45.00 is approved")
-                    .contains("do not refund it by hand");
+                    .contains("do not refund it manually");
 
             assertThat(ann.search("Jane.Doe@example.com").text())
                     .contains("#7025 · jane.doe@example.com", "Your refund of €45.00 is approved")
-                    .contains("It has not been paid yet, because we have paused these refunds");
+                    .contains("It has not been sent yet, because we have temporarily paused");
             assertThat(ann.page.url()).doesNotContainIgnoringCase("jane");
-            ann.unfold("Withdraw this line")
+            ann.unfold("Cancel this line")
                     .type("Reason", "voucher, ticket 4711")
                     .assertAccessible();
-            assertThat(ann.press("Withdraw the line").assertAccessible().text())
-                    .contains("The line is withdrawn, and will not be paid");
+            assertThat(ann.press("Cancel the line permanently")
+                            .assertAccessible()
+                            .text())
+                    .contains("The line was cancelled permanently and will not be refunded");
 
             bob.open(batch).press("Resume");
             awaitText(ann.open(batch), "Finished");
 
-            assertThat(ann.search("7025").text()).contains("This refund was withdrawn");
+            assertThat(ann.search("7025").text()).contains("This refund was cancelled");
             assertThat(ann.search("jamal.khan").assertAccessible().text())
                     .contains("€45.00 was refunded to your original payment method")
-                    .doesNotContain("Withdraw this line");
+                    .doesNotContain("Cancel this line");
             assertThat(ann.follow("Open the refund").assertAccessible().text())
                     .contains("#7026 · jamal.khan@example.com");
             assertThat(ann.open(batch)
-                            .follow("Find its refunds")
+                            .follow("View this batch’s refunds")
                             .assertAccessible()
                             .text())
                     .contains("29 refunds", "#7001 · guest1@example.com");

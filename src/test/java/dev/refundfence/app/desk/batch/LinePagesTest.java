@@ -49,19 +49,19 @@ class LinePagesTest {
     }
 
     @Test
-    void only_match_opens_the_line() {
+    void single_search_match_opens_batch_line() {
         long id = file.start();
-        assertThat(search(email).text()).contains(name, "€15.00", "is approved. It has not been paid yet.");
+        assertThat(search(email).text()).contains(name, "€15.00", "is approved, but has not been sent yet.");
 
         batches.pause(id, ANN);
-        assertThat(search("A-" + payment).text()).contains("we have paused these refunds");
+        assertThat(search("A-" + payment).text()).contains("we have temporarily paused this group of refunds");
 
         batches.cancel(id, ANN, "wrong file");
-        assertThat(search(key).text()).contains("was stopped before we sent it", "Withdraw this line");
+        assertThat(search(key).text()).contains("was cancelled before we sent it", "Cancel this line");
     }
 
     @Test
-    void several_matches_are_listed_without_the_customer_in_any_url() {
+    void search_results_keep_customer_out_of_urls() {
         file.line("second-" + key, store.payment(), "<b>7</b>", email).start();
 
         Page found = search(email);
@@ -72,15 +72,15 @@ class LinePagesTest {
     }
 
     @Test
-    void payment_page_warns_of_a_waiting_line() {
+    void payment_page_warns_of_waiting_batch_line() {
         file.start();
 
         Page page = search(payment);
 
         assertThat(page.text())
                 .contains("Payment " + payment, "What you can tell the customer", "Your refund of €15.00 is approved")
-                .contains("do not refund it by hand", name)
-                .doesNotContain("No refund of this payment");
+                .contains("do not refund it manually", name)
+                .doesNotContain("No refunds have been requested");
         String refundKey = page.select("input[name=key]").val();
         assertThat(ann.open("/desk/payment/refund?caller=shop&id=" + payment + "&amount=15&key=" + refundKey)
                         .text())
@@ -88,7 +88,7 @@ class LinePagesTest {
     }
 
     @Test
-    void other_refund_of_the_payment_mentions_a_waiting_line() {
+    void refund_page_mentions_waiting_batch_line_of_same_payment() {
         long refund = store.accepted(payment);
         assertThat(ann.open(desk.page("refund", refund)).text()).doesNotContain("Another refund of");
         store.cancels.cancel(desk.key(refund));
@@ -100,11 +100,11 @@ class LinePagesTest {
     }
 
     @Test
-    void lists_name_a_refund_by_its_order_and_customer() {
+    void lists_identify_refund_by_order_and_customer() {
         file.start();
         file.submitLines();
         long refund = refundId();
-        store.toReview(store.claimed(refund));
+        store.moveToReview(store.claimed(refund));
         String cause = store.rows.job(refund).getReviewReason().word();
 
         for (String list :
@@ -117,43 +117,48 @@ class LinePagesTest {
     }
 
     @Test
-    void withdrawal_is_in_the_audit_log() {
+    void line_cancellation_appears_in_audit_log() {
         Page withdrawn = ann.open(pageOf(file.start(), 1)).send(WITHDRAW, "reason", "voucher for " + payment);
 
         assertThat(withdrawn.text())
-                .contains("The line is withdrawn", "This refund was withdrawn")
-                .doesNotContain("Withdraw this line");
+                .contains("The line was cancelled permanently", "This refund was cancelled")
+                .doesNotContain("Cancel this line");
         assertThat(ann.open("/desk/audit?action=withdraw_line").text()).contains("voucher for " + payment);
-        assertThat(search(payment).text()).contains("Withdrawn").doesNotContain("do not refund it by hand");
+        assertThat(search(payment).text())
+                .contains("Cancelled permanently")
+                .doesNotContain("do not refund it manually");
     }
 
     @Test
-    void line_of_a_preview_can_be_withdrawn() {
+    void line_can_be_cancelled_during_preview() {
         Page line = ann.open(pageOf(file.check(), 1));
 
-        assertThat(line.text()).contains("It has not been approved or paid", "Withdraw this line");
-        assertThat(line.send(WITHDRAW, "reason", "voucher").text()).contains("This refund was withdrawn");
+        assertThat(line.text()).contains("It has not been approved or sent", "Cancel this line");
+        assertThat(line.send(WITHDRAW, "reason", "voucher").text()).contains("This refund was cancelled");
     }
 
     @Test
-    void withdrawal_after_the_payout_is_too_late() {
+    void refunded_line_cannot_be_cancelled() {
         Page waiting = ann.open(pageOf(file.start(), 1));
         file.submitLines();
         Fence fence = store.claimed(refundId());
-        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
 
         assertThat(waiting.send(WITHDRAW, "reason", "voucher").text())
-                .contains("Too late", "€15.00 was refunded to your original payment method", "Open the refund")
-                .doesNotContain("Withdraw this line");
+                .contains(
+                        "too late to cancel this line",
+                        "€15.00 was refunded to your original payment method",
+                        "Open the refund")
+                .doesNotContain("Cancel this line");
     }
 
     @Test
-    void withdrawal_needs_the_role_a_token_and_a_reason() {
+    void cancelling_line_requires_role_token_and_reason() {
         long id = file.start();
         String form = "id=" + id + "&line=1&reason=";
         Visitor reviewer = new Visitor(desk).logIn("ann");
 
-        assertThat(desk.as("vera").open(pageOf(id, 1)).text()).contains(name).doesNotContain("Withdraw this line");
+        assertThat(desk.as("vera").open(pageOf(id, 1)).text()).contains(name).doesNotContain("Cancel this line");
         assertThat(new Visitor(desk)
                         .logIn("vera")
                         .post(WITHDRAW, form + "voucher")
@@ -162,35 +167,35 @@ class LinePagesTest {
         assertThat(ann.open(pageOf(id, 1))
                         .send(WITHDRAW, "reason", "voucher", "_csrf", "forged")
                         .text())
-                .contains("This form is out of date");
+                .contains("This form has expired");
         assertThat(reviewer.post(WITHDRAW, form + "+").status()).isEqualTo(422);
         assertThat(reviewer.get(pageOf(id, 2)).status()).isEqualTo(404);
-        assertThat(ann.open(pageOf(id, 1)).text()).contains("Waiting in a batch");
+        assertThat(ann.open(pageOf(id, 1)).text()).contains("Scheduled in a batch");
     }
 
     @Test
-    void unpaid_lines_say_why() {
+    void unpaid_lines_show_reason() {
         long id = file.line("again-" + key, payment, "", "")
                 .line("typo-" + key, "no-such-payment", "", "")
                 .line(key, payment, "", "")
                 .start();
 
         assertThat(ann.open(pageOf(id, 2)).text()).contains("we must first check that it is owed");
-        assertThat(ann.open(pageOf(id, 3)).text()).contains("No such payment is known", "no-such-payment");
+        assertThat(ann.open(pageOf(id, 3)).text()).contains("We cannot find this payment", "no-such-payment");
         assertThat(ann.open(pageOf(id, 4)).select("a.primary").attr("href")).isEqualTo(pageOf(id, 1));
     }
 
     @Test
-    void line_with_another_refunds_key_cannot_cancel_it() {
+    void line_reusing_key_cannot_cancel_other_refund() {
         long other = store.accepted();
         long id = file.line(desk.key(other).operationKey().value(), payment, "", "")
                 .start();
         Page line = ann.open(pageOf(id, 2));
 
-        assertThat(line.text()).doesNotContain("Withdraw this line");
+        assertThat(line.text()).doesNotContain("Cancel this line");
         assertThat(line.send(WITHDRAW, "id", "" + id, "line", "2", "reason", "voucher")
                         .text())
-                .contains("This line cannot be withdrawn");
+                .contains("This line cannot be cancelled");
         assertThat(store.rows.job(other).getClosedAt()).isNull();
     }
 

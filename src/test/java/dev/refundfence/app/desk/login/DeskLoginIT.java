@@ -31,16 +31,16 @@ class DeskLoginIT {
     }
 
     @Test
-    void a_link_leads_through_the_login_to_its_page_and_logging_out_ends_the_session() {
+    void login_returns_to_link_and_logout_ends_session() {
         try (DeskBrowser ann = DeskBrowser.at(stack.applicationUrl())) {
             ann.open("/desk/zone").enter(new Operator("operator", "wrong")).assertAccessible();
-            assertThat(ann.text()).contains("The name or the password is wrong.");
+            assertThat(ann.text()).contains("The username or password is incorrect.");
 
             ann.enter(stack.operators().first());
             assertThat(ann.page.getByLabel("Show times in").inputValue()).isEqualTo("Asia/Taipei");
             assertThat(ann.press("Save").text()).contains("Times are now shown in Asia/Taipei.");
             assertThat(ann.open("/desk/nothing").assertAccessible().text())
-                    .contains("no page at this address")
+                    .contains("This page does not exist")
                     .doesNotContain("Times are now");
 
             List<Cookie> stolen = ann.page.context().cookies();
@@ -49,12 +49,12 @@ class DeskLoginIT {
                     .containsExactlyInAnyOrder("desk-session", "desk-csrf", "desk-zone");
             assertThat(ann.press("Log out").text()).contains("You are logged out.");
             ann.page.context().addCookies(stolen);
-            assertThat(ann.open("/desk").text()).contains("Your session has ended.");
+            assertThat(ann.open("/desk").text()).contains("Your session has expired.");
         }
     }
 
     @Test
-    void a_form_needs_its_token_and_our_origin_and_passwords_need_tls() {
+    void forms_require_csrf_token_same_origin_and_tls() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             ann.open("/desk/login?next=//evil.example/desk")
                     .enter(stack.operators().first());
@@ -62,7 +62,7 @@ class DeskLoginIT {
             String token = ann.page.locator("[name=_csrf]").first().inputValue();
 
             assertThat(chooseZone(ann, token, stack.applicationUrl())).contains("Times are now shown");
-            assertThat(chooseZone(ann, "", stack.applicationUrl())).contains("This form is out of date");
+            assertThat(chooseZone(ann, "", stack.applicationUrl())).contains("This form has expired");
             assertThat(chooseZone(ann, token, "http://127.0.0.1:1")).contains("came from another site");
 
             APIResponse forwarded = ann.page
@@ -89,7 +89,7 @@ class DeskLoginIT {
     }
 
     @Test
-    void another_site_starts_no_download_and_a_stranger_sends_no_large_form() {
+    void blocks_cross_site_downloads_and_large_anonymous_forms() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             RequestOptions large = RequestOptions.create()
                     .setForm(FormData.create().set("name", "n".repeat(9_000)))
@@ -117,7 +117,7 @@ class DeskLoginIT {
     }
 
     @Test
-    void cookies_that_another_port_planted_change_no_name_and_stop_no_logout() {
+    void injected_cookies_cannot_change_user_or_block_logout() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             BrowserContext cookies = ann.page.context();
             ann.logIn(stack.operators().first());
@@ -127,10 +127,10 @@ class DeskLoginIT {
                     planted("desk-session", "x", "/desk/reconciliation"),
                     planted("desk-session", "x", "/desk/logout")));
             assertThat(ann.open("/desk/reconciliation/statement.txt?id=1").text())
-                    .startsWith("Your browser sent two logins");
+                    .startsWith("Your browser sent two login sessions");
             ann.open("/desk/zone").press("Log out");
             cookies.addCookies(own);
-            assertThat(ann.open("/desk/zone").text()).contains("Your session has ended.");
+            assertThat(ann.open("/desk/zone").text()).contains("Your session has expired.");
         }
     }
 

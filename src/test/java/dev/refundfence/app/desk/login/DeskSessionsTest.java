@@ -42,12 +42,12 @@ class DeskSessionsTest {
                 "AAAAAAAAAAAAAAAAAAAAAAAA",
                 "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
             })
-    void a_made_up_cookie_names_no_session_and_so_costs_no_query(String cookie) {
+    void forged_cookie_causes_no_database_query(String cookie) {
         assertThat(ids(cookie)).isEmpty();
     }
 
     @Test
-    void the_tables_give_neither_a_cookie_nor_a_readable_attribute() {
+    void session_tables_expose_no_cookies_or_attributes() {
         assertThat(ids(session)).isEmpty();
         assertThat(ids(Base64.getUrlEncoder().encodeToString(session.getBytes(ISO_8859_1))))
                 .isEmpty();
@@ -57,7 +57,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void a_login_that_is_copied_to_another_session_is_useless() {
+    void login_copied_to_another_session_is_invalid() {
         String ann = ids(new Visitor(desk).logIn("ann").cookies.get(COOKIE)).getFirst();
         desk.store.rows.execute(
                 "UPDATE SPRING_SESSION_ATTRIBUTES mine, SPRING_SESSION me, SPRING_SESSION_ATTRIBUTES hers,"
@@ -70,7 +70,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void a_cookie_from_before_the_login_or_the_logout_is_useless() {
+    void login_and_logout_invalidate_earlier_cookie() {
         Visitor before = copyOf(vera);
         vera.logIn("ann");
         Visitor after = copyOf(vera);
@@ -82,13 +82,13 @@ class DeskSessionsTest {
     }
 
     @Test
-    void a_wrong_password_starts_no_session_and_keeps_the_page_to_return_to() {
+    void wrong_password_starts_no_session_and_keeps_return_url() {
         Visitor stranger = new Visitor(desk);
 
         String again = stranger.post("/desk/login", "name=nobody&password=wrong&next=" + PAGE)
                 .location();
 
-        assertThat(stranger.get(again).body()).contains("The name or the password is wrong.", "value=\"" + PAGE);
+        assertThat(stranger.get(again).body()).contains("The username or password is incorrect.", "value=\"" + PAGE);
         assertThat(stranger.cookies).doesNotContainKey(COOKIE);
     }
 
@@ -98,14 +98,14 @@ class DeskSessionsTest {
                 "LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000",
                 "CREATION_TIME = CREATION_TIME - 12 * 3600000"
             })
-    void a_session_ends_after_an_idle_hour_or_twelve_hours(String ageing) {
+    void session_ends_after_idle_hour_or_twelve_hours(String ageing) {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET " + ageing + own);
 
         assertEnded(vera);
     }
 
     @Test
-    void a_page_counts_as_use_and_its_polling_does_not() {
+    void polling_does_not_extend_session() {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
         long lastUse = number("SELECT LAST_ACCESS_TIME FROM SPRING_SESSION" + own);
         Visitor polling = copyOf(vera);
@@ -118,7 +118,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void pages_stay_readable_while_the_session_cannot_be_written() throws SQLException {
+    void pages_load_while_session_storage_is_read_only() throws SQLException {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
         var access = desk.store.access;
         try (Connection holder = DriverManager.getConnection(access.url(), access.user(), access.password());
@@ -131,7 +131,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void a_flash_message_is_shown_once() {
+    void flash_message_is_shown_once() {
         String next = vera.post(PAGE, "zone=Asia/Taipei").location();
 
         assertThat(vera.get(next).body()).contains("Times are now shown");

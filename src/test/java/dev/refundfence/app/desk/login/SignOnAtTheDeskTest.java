@@ -103,7 +103,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void the_login_sends_scopes_parameters_and_pkce_and_leads_back_to_its_page() {
+    void login_sends_scopes_parameters_and_pkce() {
         Map<String, String> asked = begin();
 
         assertThat(asked)
@@ -119,7 +119,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void links_and_the_redirect_address_have_the_prefix_of_a_proxy() {
+    void links_and_redirect_uri_include_proxy_prefix() {
         ann.headers.put("X-Forwarded-Prefix", "/tools");
 
         Map<String, String> asked = begin();
@@ -130,21 +130,21 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void the_return_works_once_with_its_own_nonce_and_only_in_the_browser_that_began() {
+    void login_callback_works_once_in_originating_browser() {
         Map<String, String> asked = begin();
         String back = "/desk/login/back?code=" + asked.get("nonce") + "&state=" + asked.get("state");
 
-        assertThat(new Visitor(desk).get(back).body()).contains("begun in another browser");
+        assertThat(new Visitor(desk).get(back).body()).contains("started in a different browser");
         assertThat(ann.get("/desk/login/back?code=other&state=" + asked.get("state"))
                         .status())
                 .isEqualTo(401);
         assertThat(log).contains("invalid_nonce");
-        assertThat(ann.get(back).body()).contains("begun in another browser");
+        assertThat(ann.get(back).body()).contains("started in a different browser");
         assertThat(issuer.tokenRequests).hasSize(1);
     }
 
     @Test
-    void logins_that_do_not_succeed_are_limited_by_address() {
+    void failed_logins_are_rate_limited_by_address() {
         // The limit of 20 a minute refills while this runs.
         assertThat(Stream.generate(() -> ann.get(BEGIN).status()).limit(200).anyMatch(status -> status == 429))
                 .isTrue();
@@ -152,14 +152,14 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void the_issuers_own_errors_are_logged() {
+    void identity_provider_errors_are_logged() {
         ann.get("/desk/login/back?error=access_denied&error_description=AADSTS50105&state=" + begin().get("state"));
         issuer.answers.put(
                 "/token", new Answer(400, "{\"error\":\"invalid_scope\",\"error_description\":\"no staff\"}"));
         logIn();
         issuer.answers.put("/token", new Answer(401, "{\"error\":\"invalid_client\"}"));
 
-        assertThat(logIn().body()).contains("did not confirm this login");
+        assertThat(logIn().body()).contains("ask your administrator to check the log");
         assertThat(log).contains("access_denied", "AADSTS50105", "invalid_scope", "no staff", "invalid_client");
     }
 
@@ -172,7 +172,7 @@ class SignOnAtTheDeskTest {
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":7}",
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":\"garbage\"}"
             })
-    void a_malformed_answer_rejects_the_login(String tokens) {
+    void malformed_response_rejects_login(String tokens) {
         issuer.answers.put("/token", new Answer(200, tokens));
 
         assertThat(logIn().status()).isEqualTo(401);
@@ -181,16 +181,16 @@ class SignOnAtTheDeskTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"iss", "aud"})
-    void an_id_token_of_or_for_somebody_else_rejects_the_login(String claim) {
+    void rejects_id_token_with_wrong_issuer_or_audience(String claim) {
         issuer.idToken.put(claim, "somebody else");
 
         assertThat(logIn().status()).isEqualTo(401);
     }
 
     @Test
-    void a_missing_groups_claim_is_told_apart_from_an_empty_one() {
+    void missing_groups_claim_differs_from_empty_claim() {
         issuer.idToken.put("groups", List.of());
-        assertThat(logIn().body()).contains("None of your groups has a role");
+        assertThat(logIn().body()).contains("none of your groups has a role");
 
         issuer.idToken.remove("groups");
         assertThat(logIn().body()).contains("did not send the claim groups").doesNotContain("Entra");
@@ -202,7 +202,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void groups_at_the_userinfo_endpoint_count_also_if_a_refresh_has_no_id_token() {
+    void userinfo_groups_apply_when_refresh_omits_id_token() {
         issuer.idToken.remove("groups");
         issuer.userInfo.putAll(Map.of("employee_id", person, "groups", List.of("support", "finance")));
         logIn();
@@ -215,7 +215,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void a_lost_role_stops_working_and_parallel_requests_use_each_refresh_token_once() {
+    void token_refresh_revokes_lost_role_without_reusing_tokens() {
         logIn();
         issuer.idToken.put("groups", List.of("finance"));
 
@@ -230,7 +230,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void a_refresh_without_the_groups_ends_the_session_and_leaves_the_stored_roles() {
+    void refresh_without_groups_ends_session_but_keeps_roles() {
         logIn();
         issuer.idToken.remove("groups");
 
@@ -241,7 +241,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void a_rejected_refresh_ends_the_session() {
+    void rejected_token_refresh_ends_session() {
         logIn();
         issuer.answers.put("/token", new Answer(400, "{\"error\":\"invalid_grant\"}"));
 
@@ -249,7 +249,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void an_issuer_that_is_down_ends_no_session_and_only_two_sessions_wait_for_it() {
+    void identity_provider_outage_does_not_end_sessions() {
         logIn();
         issuer.answers.put("/token", new Answer(502, ""));
         Bulkhead bulkhead = desk.context.getBean(Bulkhead.class);
@@ -268,7 +268,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void groups_give_callers_and_the_loss_of_the_last_one_gives_none() {
+    void losing_last_group_removes_access_to_all_callers() {
         String refund = desk.page("refund", desk.failed());
         issuer.idToken.put("groups", List.of("support", "shop-team"));
         logIn();
@@ -281,7 +281,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void an_access_token_without_iat_is_rejected_even_just_before_it_expires() {
+    void rejects_access_token_without_issued_at_claim() {
         long soon = Instant.now().getEpochSecond() + 55;
         Map<String, Object> claims = new HashMap<>(issuer.idToken);
         claims.putAll(Map.of("aud", "api", "exp", soon));

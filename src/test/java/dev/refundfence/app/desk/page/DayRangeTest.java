@@ -19,14 +19,14 @@ class DayRangeTest {
     }
 
     @Test
-    void day_on_which_the_clocks_go_back_has_25_hours() {
+    void day_when_daylight_saving_ends_has_25_hours() {
         DayRange day = days(Map.of("from", "2026-10-25", "to", "2026-10-25", "zone", ""));
         assertThat(day.start()).isEqualTo("2026-10-24T22:00:00Z");
         assertThat(day.end()).isEqualTo("2026-10-25T23:00:00Z");
     }
 
     @Test
-    void address_keeps_its_zone_for_a_reader_elsewhere() {
+    void shared_url_keeps_its_time_zone() {
         DayRange days = days(Map.of("from", "2026-03-02", "to", "2026-03-01", "zone", "Asia/Taipei"));
         assertThat(days.start()).isEqualTo("2026-02-28T16:00:00Z");
         assertThat(days.addToFilters(new ListFilters(Map.of())).toUrl("/x"))
@@ -35,12 +35,12 @@ class DayRangeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "from, 2026-02-30, from must be a day",
-        "to, +999999999-12-31, to must be a day",
-        "zone, Mars, zone must be",
-        "form, 2026-01-01, does not know"
+        "from, 2026-02-30, “from” filter must be a date",
+        "to, +999999999-12-31, “to” filter must be a date",
+        "zone, Mars, “zone” filter must be",
+        "form, 2026-01-01, unknown filter"
     })
-    void filter_that_cannot_be_read_is_rejected_by_name(String name, String value, String rejection) {
+    void invalid_filter_error_identifies_filter(String name, String value, String rejection) {
         assertThatThrownBy(() -> days(Map.of(name, value)))
                 .isInstanceOfSatisfying(
                         ProblemException.class,

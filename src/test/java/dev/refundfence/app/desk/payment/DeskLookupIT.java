@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DeskLookupIT {
 
     private static final String CALLER = "antiques";
-    private static final String ID = "Provider’s id of the payment";
+    private static final String ID = "Provider payment ID";
     private static final String ORDER = "The shop’s order number (optional)";
 
     private static DeskScene scene;
@@ -45,14 +45,14 @@ class DeskLookupIT {
     }
 
     @Test
-    void support_refunds_an_unregistered_payment_and_first_sees_what_has_left_it() {
+    void support_sees_earlier_refunds_before_refunding_unregistered_payment() {
         String payment = "pi_neverregistered";
         String charge = FakeStripe.chargeOf(payment);
         scene.stripe.captureFirstPart(payment, 4_000, 10_000, "eur");
         scene.stripe.refundByOtherSystem(payment, 3_000, Instant.now().minus(Duration.ofDays(200)), false);
 
-        ann.open("/desk/find?q=" + charge).follow("Look for a payment at the provider");
-        assertThat(ann.assertAccessible().text()).contains("We cannot look for a payment at Adyen");
+        ann.open("/desk/find?q=" + charge).follow("Look up a payment at the provider");
+        assertThat(ann.assertAccessible().text()).contains("We cannot look up payments at Adyen");
         assertThat(ann.page.inputValue("#caller"))
                 .as("no caller is chosen in advance")
                 .isEmpty();
@@ -60,20 +60,20 @@ class DeskLookupIT {
                 .contains(
                         "now registered for the shop antiques",
                         "Payment lamp-1",
-                        "by others €30.00 Left €10.00",
-                        "made no later than");
+                        "External refunds €30.00 Refundable balance €10.00",
+                        "was created on or before");
 
         scene.stripe.captureMore(payment, 6_000);
         assertThat(ann.press("Update from Stripe").assertAccessible().text())
-                .contains("Captured €100.00", "Left €70.00");
+                .contains("Captured €100.00", "Refundable balance €70.00");
         assertThat(lookUp(charge, "gallery", "vase-1"))
-                .contains("already registered, for the shop antiques", "Payment lamp-1");
+                .contains("already registered for the shop antiques", "Payment lamp-1");
 
         ann.type("Amount to refund, in EUR", "20").press("Refund this payment").type("Reason", "ticket 7");
-        String key = ann.press("Ask for approval").page.url().replaceAll(".*key=", "");
+        String key = ann.press("Request approval").page.url().replaceAll(".*key=", "");
         try (DeskBrowser bob = scene.bob()) {
             assertThat(bob.open(scene.page("approval", key)).text())
-                    .contains("€30.00 of this payment was given back in another way", "Shop antiques");
+                    .contains("already received €30.00 of this payment", "Shop antiques");
             bob.press("Approve and send €20.00");
         }
         scene.shop.awaitState(key, "succeeded");
@@ -83,30 +83,30 @@ class DeskLookupIT {
     }
 
     @Test
-    void a_rejected_lookup_registers_nothing_and_a_found_payment_shows_its_dispute() {
+    void failed_lookup_registers_nothing_and_successful_lookup_shows_dispute() {
         scene.stripe.capture("pi_lookuptaken", 5_000, "eur");
         scene.stripe.capture("pi_lookuplost", 5_000, "eur");
         scene.stripe.dispute("pi_lookuplost", "lost");
         lookUp("pi_lookuptaken", CALLER, "lamp-2");
 
-        assertThat(lookUp("pi_lookupnone", CALLER, "")).contains("shows no captured payment with this id");
+        assertThat(lookUp("pi_lookupnone", CALLER, "")).contains("has no captured payment with this ID");
         assertThat(lookUp("pi_lookuplost", CALLER, "lamp-2")).contains("another payment with this order number");
         FormData form = FormData.create().set("provider", "stripe").set("id", "pi_lookuplost");
-        assertThat(post(form.set("caller", CALLER))).contains("This form is out of date");
+        assertThat(post(form.set("caller", CALLER))).contains("This form has expired");
         form = FormData.create()
                 .set("provider", "stripe")
                 .set("id", "pi_lookuplost")
                 .set("caller", "nobody");
         assertThat(post(form.set(
                         "_csrf", ann.page.locator("[name=_csrf]").first().inputValue())))
-                .contains("Choose a provider and a shop");
+                .contains("Select a provider and a shop");
 
         ann.open("/desk/new-refund/provider").type(ID, "pi_lookuplost");
-        assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
+        assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Chargebacks €50.00");
     }
 
     @Test
-    void a_declared_refund_is_not_shown_or_added_up_as_one_that_we_sent() {
+    void declared_refund_is_not_counted_as_sent_by_us() {
         register("lamp-4", """
                 {"provider":"adyen","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR","earlier_refunds":[
                  {"amount_minor":3000,"operation_key":"old-1","refunded_at":"2020-03-04T05:00:00Z"},
@@ -115,17 +115,20 @@ class DeskLookupIT {
 
         assertThat(ann.open(scene.page("refund", "old-1")).text())
                 .contains(
-                        "We did not send this refund",
+                        "so we did not send it",
                         "€30.00 was refunded to you earlier",
-                        "That refund was made on 4 Mar 2020",
-                        "declared an earlier refund")
-                .doesNotContain("We sent", "asked for", "Asked for", "Temporal", "local:");
+                        "The refund was made on 4 Mar 2020",
+                        "reported an earlier refund")
+                .doesNotContain("We sent", "requested a refund", "Requested by", "Temporal", "local:");
         assertThat(ann.open(scene.page("refund", "old-2")).text()).contains("€10.00 was refunded to you earlier");
         assertThat(ann.follow("lamp-4").text())
-                .contains("Given back €0.00", "by others €45.00 Left €55.00", "cannot be updated from Adyen")
+                .contains(
+                        "Refunded €0.00",
+                        "External refunds €45.00 Refundable balance €55.00",
+                        "cannot load this payment from Adyen")
                 .doesNotContain("Update from", "local:");
         assertThat(ann.open("/desk/find?q=lamp-4&caller=antiques").text())
-                .contains("Given back in EUR €0.00", "Refunded earlier by another system €40.00");
+                .contains("Refunded in EUR €0.00", "Refunded earlier by another system €40.00");
         assertThat(ann.open("/desk/find?caller=antiques&when=given_back").text())
                 .doesNotContain("old-1", "old-2");
     }
@@ -139,7 +142,7 @@ class DeskLookupIT {
         return ann.select("Provider", "Stripe")
                 .select("Shop", shop)
                 .type(ORDER, order)
-                .press("Find and register")
+                .press("Look up and register")
                 .text();
     }
 

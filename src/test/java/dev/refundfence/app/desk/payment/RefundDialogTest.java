@@ -20,9 +20,9 @@ class RefundDialogTest {
 
     private static final String PATH = "/desk/payment/refund";
     private static final String CANCEL = "/desk/refund/cancel";
-    private static final String AT_ONCE = "It goes out at once";
-    private static final String MADE = "The refund is recorded, and needs no second person";
-    private static final String WAITS = "It is sent once a second person has approved it";
+    private static final String AT_ONCE = "This refund is sent immediately";
+    private static final String MADE = "Refund created. It does not need a second approval";
+    private static final String WAITS = "It will be sent after someone else approves it";
 
     private final DeskFixture desk = DeskFixture.shared();
     private final DeskClient ann = desk.as("ann");
@@ -54,56 +54,62 @@ class RefundDialogTest {
     }
 
     @Test
-    void clicking_twice_or_in_two_tabs_makes_one_refund() {
+    void double_click_or_two_tabs_create_one_refund() {
         Page dialog = dialog(payment, "0.40");
         Page otherTab = dialog(payment, "0.40");
         assertThat(dialog.text()).contains(AT_ONCE);
 
         assertThat(confirm(dialog)).contains(MADE);
 
-        assertThat(confirm(dialog)).contains("No second refund was made");
-        assertThat(confirm(dialog, "minor", "10")).contains("No second refund was made");
-        assertThat(confirm(otherTab)).contains("balance has changed meanwhile", "Up to €0.60 goes out");
+        assertThat(confirm(dialog)).contains("No second refund was created");
+        assertThat(confirm(dialog, "minor", "10")).contains("No second refund was created");
+        assertThat(confirm(otherTab))
+                .contains(
+                        "balance changed after you opened the page",
+                        "Refunds of up to €0.60 do not need a second approval");
         assertThat(paymentPage(payment).text()).doesNotContain("Failed");
         assertThat(left()).isEqualTo(9_960);
     }
 
     @Test
-    void a_mistyped_refund_can_be_cancelled_until_it_is_sent() {
+    void mistyped_refund_can_be_cancelled_until_sent() {
         Page made = dialog(payment, "0.90").send(PATH, "reason", "ticket 7");
 
         Page cancelled = made.send(CANCEL);
 
-        assertThat(cancelled.text()).contains("The refund is cancelled").doesNotContain("Cancel this refund");
+        assertThat(cancelled.text()).contains("The refund has been cancelled").doesNotContain("Cancel this refund");
         assertThat(left()).isEqualTo(10_000);
         assertThat(ann.open("/desk/audit?action=cancel_refund").text()).contains("ann Cancelled a refund");
     }
 
     @Test
-    void external_money_on_the_page_counts_as_seen() {
+    void external_refund_shown_on_page_is_not_flagged_again() {
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
         long shops = desk.store.accepted(payment);
         Page dialog = dialog(payment, "5");
         assertThat(dialog.text())
-                .contains("€30.00 of this payment was given back", "has other refunds", "Money that left")
+                .contains(
+                        "already received €30.00 of this payment",
+                        "has other refunds",
+                        "Money sent back to the customer")
                 .contains(desk.key(shops).operationKey().value());
 
         Page made = dialog.send(PATH, "reason", "ticket 7");
 
-        assertThat(made.text()).contains(WAITS).doesNotContain("Possibly paid already");
+        assertThat(made.text()).contains(WAITS).doesNotContain("Possibly refunded already");
     }
 
     @Test
-    void external_money_after_the_preview_stops_the_refund() {
+    void external_refund_after_preview_blocks_refund() {
         Page dialog = dialog(payment, "5");
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
 
-        assertThat(confirm(dialog)).contains("balance has changed meanwhile");
+        assertThat(confirm(dialog)).contains("balance changed after you opened the page");
         assertThat(left()).isEqualTo(7_000);
     }
 
     @Test
-    void who_refunds_alone_is_warned_of_other_refunds_whatever_their_amount() {
+    void refund_without_second_approval_warns_of_other_refunds() {
         assertThat(dialog(payment, "0.30").text()).doesNotContain("has other refunds");
         desk.store.accepted(payment);
 
@@ -111,56 +117,58 @@ class RefundDialogTest {
     }
 
     @Test
-    void beside_a_refund_in_review_the_page_promises_nothing_without_a_second_person() {
+    void another_refund_in_review_forces_second_approval() {
         desk.store.inReview(payment);
 
-        assertThat(paymentPage(payment).text()).contains("A second person must approve the refund");
+        assertThat(paymentPage(payment).text()).contains("This refund will need a second approval");
         assertThat(dialog(payment, "0.30").text()).doesNotContain(AT_ONCE);
     }
 
     @Test
-    void a_stale_tab_is_rejected_although_the_balance_has_returned_to_what_it_showed() {
+    void stale_tab_is_rejected_even_if_balance_matches_again() {
         Page first = dialog(payment, "0.20").send(PATH, "reason", "ticket 7");
         Page stale = dialog(payment, "0.20");
         first.send(CANCEL);
         confirm(dialog(payment, "0.20"));
 
-        assertThat(confirm(stale)).contains("so nothing was refunded");
+        assertThat(confirm(stale)).contains("No refund was created");
         assertThat(left()).isEqualTo(9_980);
     }
 
     @Test
-    void above_the_limit_it_waits_whatever_the_form_claims() {
+    void refund_above_limit_needs_approval_despite_forged_form() {
         Page dialog = dialog(payment, "1.01");
 
-        assertThat(dialog.text()).contains("It waits until a second person").doesNotContain(AT_ONCE);
+        assertThat(dialog.text())
+                .contains("sent only after someone else approves it")
+                .doesNotContain(AT_ONCE);
         assertThat(confirm(dialog, "alone", "true")).contains(WAITS);
     }
 
     @Test
-    void what_was_announced_as_waiting_waits() {
+    void refund_previewed_as_needing_approval_still_needs_it() {
         assertThat(confirm(dialog(payment, "1.00"), "alone", "false")).contains(WAITS);
     }
 
     @Test
-    void a_small_correction_is_announced_and_made_alone() {
+    void small_correction_needs_no_second_approval() {
         Page page = paymentPage(payment);
-        assertThat(page.text()).contains("at most €1.00 takes effect at once");
+        assertThat(page.text()).contains("Corrections of up to €1.00 take effect immediately");
 
         assertThat(page.decide("/desk/payment/decide", "record_transfer", "amount", "1")
                         .text())
-                .contains("A second person must approve the refund")
-                .doesNotContain("takes effect at once");
+                .contains("This refund will need a second approval")
+                .doesNotContain("take effect immediately");
         assertThat(ann.open("/desk/audit?action=resolve_alone").text())
-                .contains("ann Decided without a second person", payment);
+                .contains("ann Made a decision without a second approval", payment);
     }
 
     @Test
-    void a_correction_that_was_announced_as_waiting_waits() {
+    void correction_previewed_as_needing_approval_still_needs_it() {
         Page saved = paymentPage(payment)
                 .decide("/desk/payment/decide", "record_transfer", "amount", "1", "record_transfer-needs-approval", "");
 
-        assertThat(saved.text()).contains("Nothing happens until a second person approves it");
+        assertThat(saved.text()).contains("It takes effect when someone else approves it");
         assertThat(paymentPage(payment).select("[name=record_transfer-needs-approval]"))
                 .isEmpty();
         assertThat(paymentPage(desk.store.payment(100, "JPY")).select("[name=record_transfer-needs-approval]"))
@@ -168,18 +176,18 @@ class RefundDialogTest {
     }
 
     @Test
-    void who_may_dismiss_money_alone_is_told_that_the_provider_has_confirmed_it() {
+    void dismissing_provider_confirmed_refund_shows_warning() {
         new ReviewFixture(desk.store).outside(payment, 50, true);
 
         assertThat(paymentPage(payment)
                         .select(".choice:has(#dismiss_outflow) .alarm")
                         .text())
-                .contains("speak against this choice", "€0.50");
+                .contains("conflicts with what the provider reported", "€0.50");
     }
 
     @ParameterizedTest
     @CsvSource({"4550, EUR", "150000, TWD", "1500, JPY", "1500, KWD"})
-    void the_amount_that_is_offered_is_all_that_is_left(long minor, String currency) {
+    void amount_defaults_to_refundable_balance(long minor, String currency) {
         String id = desk.store.payment(minor, currency);
 
         Page dialog = dialog(id, paymentPage(id).select("#refund-amount").val());

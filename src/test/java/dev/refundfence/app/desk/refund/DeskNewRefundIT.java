@@ -74,20 +74,24 @@ class DeskNewRefundIT {
     }
 
     @Test
-    void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
+    void resubmitted_form_creates_one_refund_for_approval() {
         String payment = "/desk/payment?caller=gallery&id=order-8001";
-        assertThat(ann.open(payment).type(AMOUNT, "1,500").press(REFUND).text()).contains("look like 1500.00");
-        assertThat(ann.type(AMOUNT, "150").press(REFUND).text()).contains("only €120.00 is left", "Left €120.00");
+        assertThat(ann.open(payment).type(AMOUNT, "1,500").press(REFUND).text()).contains("such as 1500.00");
+        assertThat(ann.type(AMOUNT, "150").press(REFUND).text())
+                .contains("refundable balance is only €120.00", "Refundable balance €120.00");
         assertThat(ann.type(AMOUNT, "45,50").press(REFUND).text())
-                .contains("Refund €45.50?", "waits until a second person", "€74.50 of the payment is then left");
+                .contains(
+                        "Refund €45.50?",
+                        "sent only after someone else approves it",
+                        "The refundable balance will be €74.50");
         PlaywrightAssertions.assertThat(ann.page.locator("#refund-reason")).isFocused();
         String dialog = ann.page.url().substring(stack.applicationUrl().length());
         String key = ann.page.locator("[name=key]").inputValue();
         assertThat(shop.storedRefunds(key)).isZero();
 
-        assertThat(ann.type("Reason", SCRIPT).press("Ask for approval").text())
-                .contains("once a second person has approved it");
-        assertThat(ann.open(dialog).text()).contains("No second refund was made");
+        assertThat(ann.type("Reason", SCRIPT).press("Request approval").text())
+                .contains("will be sent after someone else approves it");
+        assertThat(ann.open(dialog).text()).contains("No second refund was created");
         assertThat(ann.open(payment)
                         .type(AMOUNT, "45.50")
                         .press(REFUND)
@@ -97,25 +101,25 @@ class DeskNewRefundIT {
 
         String approval = "/desk/approval?caller=gallery&key=" + key;
         assertThat(ann.open(approval).text())
-                .contains("another person must approve")
+                .contains("someone else must approve")
                 .doesNotContain("Approve and send");
         String seen = ann.page.locator("[name=refund]").inputValue();
         assertThat(post(ann, "/desk/approvals/approve", Map.of("refund", seen)))
-                .contains("another person must approve");
+                .contains("a different operator must approve");
         assertThat(post(bob, "/desk/approvals/approve", Map.of("refund", CALLER + "/" + key + "/0")))
                 .contains("was not approved");
         assertThat(shop.attempts(key)).isEmpty();
 
         assertThat(bob.open(approval).assertAccessible().text()).contains("wallet-order-8001/order-8001", SCRIPT);
-        assertThat(bob.press("Approve and send €45.50").text()).contains("1 refund is approved");
+        assertThat(bob.press("Approve and send €45.50").text()).contains("1 refund approved");
         assertThat(ann.type("Reason for rejecting", "too late").press("Reject").text())
                 .contains("was not rejected");
         shop.awaitState(key, "succeeded");
         post(bob, "/desk/approvals/approve", Map.of("refund", seen));
         assertThat(shop.movedAtLedger("order-8001")).containsExactly(4_550L);
         assertThat(bob.open("/desk/audit?key=" + key).text())
-                .containsOnlyOnce("Asked for a refund " + key)
-                .containsOnlyOnce("Approved a decision Send it " + key);
+                .containsOnlyOnce("Requested a refund " + key)
+                .containsOnlyOnce("Approved a decision Send the refund " + key);
     }
 
     @Test
@@ -127,7 +131,7 @@ class DeskNewRefundIT {
 
         shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));
         assertThat(bob.press("Approve and send").text())
-                .contains("was not approved: look again", "beside 40.00 EUR in other refunds");
+                .contains("was not approved: the effect of proposal", "in addition to 40.00 EUR in other refunds");
 
         IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
         assertThat(bob.open(approval).text()).contains("has other refunds", "by-the-shop");
@@ -139,9 +143,9 @@ class DeskNewRefundIT {
         // Other tests of the shared stack wait until no refund is open.
         bob.page.locator("tr:has-text('order-8002') [type=checkbox]").all().forEach(box -> box.press("Space"));
         assertThat(bob.type("Reason for rejecting", "a trick")
-                        .press("Reject the ticked")
+                        .press("Reject selected")
                         .text())
-                .contains("11 refunds are rejected");
+                .contains("11 refunds rejected");
     }
 
     /** Returns the operation key. */
@@ -152,12 +156,12 @@ class DeskNewRefundIT {
                                 .formatted(payment, key, amount))
                         .send("/desk/payment/refund", "reason", reason)
                         .text())
-                .contains("The refund is recorded");
+                .contains("Refund created");
         return key;
     }
 
     @Test
-    void viewer_may_not_ask_and_no_file_is_read_before_the_login() {
+    void viewers_and_anonymous_users_cannot_submit_requests() {
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             FormData file = FormData.create().set("file", new FilePayload("a.csv", "text/csv", new byte[1]));
             assertThat(viewer.page

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class MoneyStatusTest {
 
     @Test
-    void after_a_lost_response_no_reason_makes_the_refund_unpaid() {
+    void lost_response_is_never_shown_as_not_refunded() {
         for (HoldReason hold : HoldReason.values()) {
             assertThat(held(hold).sent("unknown").status()).isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
         }
@@ -39,8 +39,8 @@ class MoneyStatusTest {
     }
 
     @Test
-    void after_a_lost_response_every_review_warns_against_ending_the_refund() {
-        String warning = "Do not end it as failed";
+    void review_after_lost_response_warns_against_closing_refund() {
+        String warning = "Do not mark this refund as failed";
 
         assertThat(inReview(ReviewReason.CHECK_PAYMENT).summary().nextStep()).doesNotContain(warning);
         assertThat(inReview(ReviewReason.CHECK_PAYMENT)
@@ -51,7 +51,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void the_customer_hears_the_amount_that_the_provider_has_paid() {
+    void customer_message_uses_amount_provider_paid() {
         RefundSummary summary = inReview(ReviewReason.AMOUNT_MISMATCH)
                 .answered("mismatch", 1501)
                 .summary();
@@ -61,7 +61,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void a_booking_that_is_in_doubt_is_not_called_refunded() {
+    void unconfirmed_refund_is_not_shown_as_refunded() {
         assertThat(new SampleRefund(RefundState.SUCCEEDED)
                         .withCase(CaseReason.NOT_PAID_AFTER_ALL)
                         .status())
@@ -69,30 +69,30 @@ class MoneyStatusTest {
     }
 
     @Test
-    void after_a_lost_dispute_no_payment_is_invited() {
+    void lost_dispute_does_not_suggest_paying_customer() {
         SampleRefund lost = paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500);
         SampleRefund partly = failed("card_closed").withOtherMoney(OutflowKind.DISPUTE, 1499);
 
         assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
-        assertThat(lost.summary().where()).contains("your bank has taken back the whole payment");
+        assertThat(lost.summary().where()).contains("your bank charged back the whole payment");
         assertThat(lost.summary().nextStep()).contains("No action is needed");
-        assertThat(partly.summary().nextStep()).contains("Pay nothing more");
+        assertThat(partly.summary().nextStep()).contains("Do not refund anything more");
     }
 
     @Test
-    void small_external_money_does_not_put_a_refund_in_doubt() {
+    void small_chargeback_does_not_change_refund_status() {
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 200).status()).isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status())
                 .isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
     }
 
     @Test
-    void unapproved_decision_is_not_called_a_transfer() {
+    void unapproved_decision_is_not_shown_as_manual_payout() {
         assertThat(inReview(ReviewReason.DECISION_UNAPPROVED).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
     }
 
     @Test
-    void expected_time_of_a_queued_refund_is_called_an_estimate() {
+    void queued_refund_time_is_labeled_as_estimate() {
         var place = new QueuePosition(3_000, SampleRefund.NOW.plusSeconds(120));
 
         assertThat(ready().with(it -> it.place = place).summary().when())
@@ -100,7 +100,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void open_refund_is_stopped_by_a_batch_cancel_but_not_by_a_pause() {
+    void batch_cancel_stops_open_refund_but_pause_does_not() {
         assertThat(ready().with(it -> it.batchState = BatchState.PAUSED).status())
                 .isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().with(it -> it.batchState = BatchState.CANCELLED).status())
@@ -108,7 +108,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void a_line_of_a_settlement_file_is_a_warning_but_not_what_the_provider_said() {
+    void settlement_line_warns_but_is_not_provider_confirmation() {
         RefundViewModel view = inReview(ReviewReason.AMOUNT_MISMATCH)
                 .observed("send", "mismatch", null, 1501)
                 .observed("event", "mismatch", null, 7)
@@ -120,11 +120,11 @@ class MoneyStatusTest {
     }
 
     @Test
-    void while_the_provider_waits_for_bank_details_the_customer_is_told_so_with_the_date() {
+    void customer_message_shows_deadline_for_bank_details() {
         String until = new BankDetailsWait(Instant.parse("2027-02-06T04:26:40Z")).reason();
         SampleRefund refund = ready().observed("reconcile", "pending", until, 1500);
 
-        assertThat(refund.summary().when()).endsWith("Please answer by 6 Feb 2027, 04:26.");
+        assertThat(refund.summary().when()).endsWith("Please respond by 6 Feb 2027, 04:26.");
         assertThat(refund.observed("event", "pending", "pending", 1500)
                         .summary()
                         .where())
@@ -139,7 +139,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void a_refund_that_waits_for_the_capture_says_so() {
+    void refund_waiting_for_capture_shows_reason() {
         assertThat(ready().with(it -> it.stopReason = StopReason.NOT_CAPTURED)
                         .summary()
                         .when())
@@ -147,7 +147,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void a_booking_is_prefilled_only_with_the_one_payout_that_the_provider_has_proven() {
+    void form_prefills_only_single_provider_confirmed_refund() {
         SampleRefund proven = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1510);
         assertThat(DecisionForm.prefilledFor(proven.view()))
                 .extracting(DecisionForm::providerRefundId, DecisionForm::amount)
@@ -163,7 +163,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void nobody_is_asked_whether_both_are_owed_before_the_other_money_is_confirmed() {
+    void duplicate_question_waits_until_external_refund_is_confirmed() {
         SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
@@ -176,9 +176,9 @@ class MoneyStatusTest {
     }
 
     @Test
-    void a_closed_refund_of_a_disputed_payment_is_not_promised_to_go_on() {
+    void finished_refund_of_disputed_payment_promises_no_retry() {
         SampleRefund rejected = failed("exceeds_refundable").with(it -> it.isDisputed = true);
 
-        assertThat(rejected.summary().when()).contains("will not be sent").doesNotContain("take up");
+        assertThat(rejected.summary().when()).contains("will not be sent").doesNotContain("resume");
     }
 }

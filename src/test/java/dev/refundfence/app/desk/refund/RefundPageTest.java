@@ -61,13 +61,13 @@ class RefundPageTest {
     }
 
     @Test
-    void the_samples_reach_every_status() {
+    void samples_cover_every_status() {
         assertThat(REFUNDS.values().stream().map(SampleRefund::status)).contains(MoneyStatus.values());
     }
 
     @ParameterizedTest
     @EnumSource
-    void every_page_answers_the_customer_and_shows_no_raw_code(Language language) throws IOException {
+    void every_page_has_customer_message_and_no_raw_codes(Language language) throws IOException {
         LocaleContextHolder.setLocale(language.locale());
         StringBuilder texts = new StringBuilder();
         REFUNDS.forEach((name, refund) -> {
@@ -90,16 +90,17 @@ class RefundPageTest {
 
     /** A reason that says so would contradict the status whenever an earlier send has got no response. */
     @Test
-    void only_the_status_says_whether_the_refund_was_sent_or_paid() {
+    void review_reasons_never_state_whether_refund_was_paid() {
         REFUNDS.values().stream()
                 .map(refund -> refund.view().cause())
                 .filter(cause -> cause != null)
                 .forEach(cause -> assertThat(Messages.message("about." + cause))
-                        .doesNotContainPattern("(?i)we sent|not been (sent|paid)|not received|refund was paid"));
+                        .doesNotContainPattern(
+                                "(?i)we sent|not been (sent|paid|refunded)|not received|refund was paid"));
     }
 
     @Test
-    void staff_are_told_once_that_the_customer_may_have_the_money() {
+    void possible_duplicate_warning_appears_once() {
         LocaleContextHolder.setLocale(Language.ENGLISH.locale());
         REFUNDS.forEach((name, refund) -> assertThat(text(refund, Language.ENGLISH)
                         .lines()
@@ -109,9 +110,10 @@ class RefundPageTest {
     }
 
     @Test
-    void no_review_advises_to_ask_the_provider_again_which_the_application_has_done() {
+    void review_never_advises_repeating_provider_lookup() {
         for (ReviewReason reason : ReviewReason.values()) {
-            assertThat(typical(reason).summary().nextStep()).doesNotContainPattern("(?i)ask (the provider )?again");
+            assertThat(typical(reason).summary().nextStep())
+                    .doesNotContainPattern("(?i)(ask|check with) (the provider )?again");
         }
     }
 

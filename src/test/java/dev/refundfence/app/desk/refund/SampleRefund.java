@@ -12,7 +12,7 @@ import dev.refundfence.engine.report.RefundDetails.Claim;
 import dev.refundfence.engine.report.RefundDetails.Observation;
 import dev.refundfence.engine.report.RefundDetails.Transition;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
@@ -196,7 +196,7 @@ final class SampleRefund {
                 DuplicateRule.isPossibleDuplicate(externalMinor, 1500, 50),
                 Math.max(0, 1500 - externalMinor),
                 false,
-                OtherMoney.NONE,
+                OtherRefundTotals.NONE,
                 isDisputed,
                 List.of(),
                 cases,

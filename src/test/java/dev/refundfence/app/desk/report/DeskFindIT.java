@@ -116,7 +116,7 @@ class DeskFindIT {
     }
 
     @Test
-    void where_is_my_money_takes_one_search_and_at_most_one_click_also_on_a_phone() {
+    void refund_status_takes_one_search_and_one_click() {
         String answer = "What you can tell the customer";
         for (String held : List.of(" Mei.Lin@example.com ", "order-7731", ARN, "regular@example.com")) {
             viewer.open("/desk/find").type("Search for", held).press("Search");
@@ -139,20 +139,20 @@ class DeskFindIT {
     }
 
     @Test
-    void order_is_found_by_what_the_customer_paid() {
+    void order_is_found_by_amount_paid() {
         shop.capture("order-7740", 8_490, "EUR");
         shop.capture("order-7741", 8_490, "USD");
         shop.capture("order-7742", 8_490, "EUR");
 
         assertThat(viewer.open("/desk").search("84,90").assertAccessible().text())
-                .containsSubsequence("Payments of this amount", "order-7742", "order-7741", "order-7740")
-                .doesNotContain("No order or refund matches");
+                .containsSubsequence("Payments with this amount", "order-7742", "order-7741", "order-7740")
+                .doesNotContain("No orders or refunds match");
         assertThat(viewer.open("/desk").search("€84.90").text()).doesNotContain("order-7741");
         assertThat(viewer.follow("order-7740").text()).contains("Payment order-7740", "€84.90");
     }
 
     @Test
-    void what_was_given_back_yesterday_is_one_click_and_its_export_has_the_same_refunds() throws IOException {
+    void yesterdays_refund_list_matches_its_export() throws IOException {
         LocalDate before = LocalDate.now(TAIPEI).minusDays(1);
         String address = viewer.open("/desk/find").page.getByText("Yesterday").getAttribute("href");
         LocalDate day = LocalDate.parse(address.replaceAll(".*from=([^&]*).*", "$1"));
@@ -189,7 +189,7 @@ class DeskFindIT {
     @Test
     @Tag("long")
     @Tag("desk")
-    void one_field_finds_a_refund_without_javascript_and_filters_narrow_it() {
+    void search_and_filters_work_without_javascript() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             ann.open("/desk/find?q=7401+2345+6789+0123+4567+890").enter(SharedStack.VIEWER);
             assertThat(ann.text()).contains("return-7731", ARN).doesNotContain("return-7732");
@@ -203,9 +203,9 @@ class DeskFindIT {
             assertThat(ann.type("Search for", " 1.299,00 € ").press("Search").text())
                     .contains("return-7732");
             ann.open("/desk/find").type("Search for", "1.299,00 €");
-            ann.tabTo(ann.page.getByText("Filters and days"));
+            ann.tabTo(ann.page.getByText("Filters and dates"));
             ann.page.keyboard().press("Enter");
-            assertThat(ann.select("State", "Failed").press("Search").text()).contains("No refund matches");
+            assertThat(ann.select("Status", "Failed").press("Search").text()).contains("No refunds match");
             assertThat(ann.page.url()).contains("state=failed");
             assertThat(ann.follow("without the filters").text()).contains("return-7732");
         }
@@ -214,7 +214,7 @@ class DeskFindIT {
     @Test
     @Tag("long")
     @Tag("desk")
-    void payment_shows_where_its_money_went_and_scripts_stay_text() {
+    void payment_page_shows_refunds_and_escapes_scripts() {
         var elsewhere = new ReportedRefund(
                 SCRIPT,
                 List.of("wallet-order-7735/order-7735"),
@@ -239,9 +239,9 @@ class DeskFindIT {
 
         assertThat(viewer.text())
                 .contains(
-                        "disputes €10.00 of this payment",
-                        "Captured €48.00 Given back €24.00 On its way €0.00"
-                                + " Given back by others €5.00 Lost in disputes €3.00 Left €16.00")
+                        "disputed €10.00 of this payment",
+                        "Captured €48.00 Refunded €24.00 In progress €0.00"
+                                + " External refunds €5.00 Chargebacks €3.00 Refundable balance €16.00")
                 .containsPattern("(.*" + Pattern.quote(SCRIPT) + "){3}");
         assertThat(viewer.open("/desk/find?q=%22%3E%3Cimg+src%3Dx%3E&caller=%3Cimg+src%3Dx%3E")
                         .page
@@ -249,7 +249,7 @@ class DeskFindIT {
                         .count())
                 .isZero();
         assertThat(viewer.open("/desk/payment?caller=web-shop&id=order-7735").text())
-                .contains("no such payment");
+                .contains("Payment not found");
     }
 
     private static void dispute(String id, Dispute.Status status, long minor) {
@@ -272,11 +272,12 @@ class DeskFindIT {
 
         viewer.open("/desk").follow("Audit log").assertAccessible();
         assertThat(viewer.text()).contains("viewer Logged in");
-        viewer.type("Our refund id", "return-7733")
-                .select("Action", "Sent an event again")
+        viewer.type("Refund ID", "return-7733")
+                .select("Action", "Resent an event to a shop")
                 .press("Filter");
 
-        assertThat(viewer.text()).contains(operator.name() + " Sent an event again return-7733 JP¥12,800 @" + SCRIPT);
+        assertThat(viewer.text())
+                .contains(operator.name() + " Resent an event to a shop return-7733 JP¥12,800 @" + SCRIPT);
         assertThat(viewer.download("Export CSV"))
                 .hasSize(2)
                 .last()

@@ -35,13 +35,13 @@ class FindPagesTest {
     private String refundOf(String paymentId, String email) {
         ValidRefundRequest plain = StoreFixture.request(paymentId, 100);
         var extras = new ValidRefundRequest.Extras(null, Map.of("email", email), false);
-        store.acceptances.accept(new ValidRefundRequest(plain.key(), paymentId, plain.amount(), extras));
+        store.refundIntake.accept(new ValidRefundRequest(plain.key(), paymentId, plain.amount(), extras));
         store.cancels.cancel(plain.key());
         return plain.key().operationKey().value();
     }
 
     @Test
-    void only_match_opens_at_once_and_an_unknown_id_offers_the_lookup() {
+    void single_match_opens_and_unknown_id_offers_lookup() {
         assertThat(search(" " + payment + "\u00a0").select("h1").text()).isEqualTo("Payment " + payment);
 
         var review = new ReviewFixture(store);
@@ -57,14 +57,14 @@ class FindPagesTest {
     }
 
     @Test
-    void order_number_opens_the_order_unless_it_is_also_a_price() {
+    void order_number_opens_order_unless_it_matches_price() {
         var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-912800");
         store.paymentIntake.register(new Payment(StoreFixture.SHOP, "912800", at, new Money(500, "EUR")));
         assertThat(search("912800").select("h1").text()).isEqualTo("Payment 912800");
 
         String inYen = store.payment(912_800, "JPY");
 
-        assertThat(search("912800").text()).containsSubsequence("Payment 912800", "Payments of this amount", inYen);
+        assertThat(search("912800").text()).containsSubsequence("Payment 912800", "Payments with this amount", inYen);
         assertThat(search("#912800").select("h1").text()).isEqualTo("Payment 912800");
     }
 
@@ -77,11 +77,11 @@ class FindPagesTest {
 
         assertThat(found.select(".found a").eachText())
                 .isEqualTo(ids.subList(1, 21).reversed());
-        assertThat(found.text()).contains("Only the newest 20");
+        assertThat(found.text()).contains("only the newest 20");
     }
 
     @Test
-    void orders_without_refunds_are_shown_with_a_way_to_refund_them() {
+    void orders_without_refunds_offer_refund_action() {
         var other = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "kiosk-" + payment);
         store.paymentIntake.register(new Payment(new Caller("kiosk"), payment, other, new Money(500, "EUR")));
 
@@ -94,7 +94,7 @@ class FindPagesTest {
     }
 
     @Test
-    void searched_text_is_in_no_address_and_not_in_the_audit_log_and_its_token_opens_for_nobody_else() {
+    void search_text_stays_out_of_urls_and_audit_log() {
         String email = "jane." + payment + "@example.com";
         String first = refundOf(payment, email);
         String second = refundOf(store.payment(), email);
@@ -117,7 +117,7 @@ class FindPagesTest {
                 .contains("search=hidden")
                 .doesNotContain("jane");
         assertThat(desk.as("ann").open(results).text())
-                .contains("another person’s search")
+                .contains("belongs to another user")
                 .doesNotContain(first, "jane");
     }
 
@@ -128,13 +128,13 @@ class FindPagesTest {
                         .open(page)
                         .decide("/desk/payment/decide", "move_payment", "move_payment", "nobody")
                         .text())
-                .contains("must be a caller that is configured");
+                .contains("must be a configured caller");
         desk.as("ann").open(page).decide("/desk/payment/decide", "move_payment", "move_payment", "kiosk");
 
         Page proposal = desk.as("bob").open(page);
         assertThat(proposal.text()).contains("Move the payment of €100.00", "Move to kiosk");
         assertThat(proposal.send("/desk/approve").text())
-                .contains("Open it at kiosk")
+                .contains("View the payment in kiosk")
                 .doesNotContain("Refund this payment");
 
         assertThat(search(payment).select("input[name=caller]").val()).isEqualTo("kiosk");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.report.AnnouncedEntries;
+import dev.refundfence.engine.report.ChatNotificationState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,7 +53,7 @@ class ChatNotifierTest {
     private ChatNotifier instance(Supplier<Map<String, Long>> entries) {
         String webhook = "http://localhost:" + chat.getAddress().getPort() + "/hook";
         return new ChatNotifier(
-                entries, new AnnouncedEntries(store.transactions), webhook, "https://refunds.example/desk", "");
+                entries, new ChatNotificationState(store.transactions), webhook, "https://refunds.example/desk", "");
     }
 
     private void add(int entries) {
@@ -67,7 +67,7 @@ class ChatNotifierTest {
     }
 
     @Test
-    void a_thousand_entries_that_arrive_over_minutes_make_one_notice_with_a_link() {
+    void thousand_inbox_entries_produce_one_notification() {
         for (int round = 0; round < 10; round++) {
             add(100);
             notifier.runRound();
@@ -77,11 +77,11 @@ class ChatNotifierTest {
 
         assertThat(notices)
                 .containsExactly(
-                        "{\"text\":\"Refund Fence: 1,000 new in the inbox, 1,000 in all. https://refunds.example/desk\"}");
+                        "{\"text\":\"Refund Fence: 1,000 new in the inbox, 1,000 in total. https://refunds.example/desk\"}");
     }
 
     @Test
-    void an_inbox_that_never_stops_growing_is_announced_too() {
+    void constantly_growing_inbox_still_triggers_notification() {
         for (int round = 0; round < ChatNotifier.MAX_ROUNDS_OF_GROWTH; round++) {
             add(1);
             notifier.runRound();
@@ -92,7 +92,7 @@ class ChatNotifierTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void of_two_instances_that_find_the_same_entry_one_sends(boolean hasEarlierNotice) {
+    void only_one_of_two_instances_sends_notification(boolean hasEarlierNotice) {
         if (hasEarlierNotice) {
             add(1);
             quietTimePassesAndTwoRoundsRun();
@@ -113,7 +113,7 @@ class ChatNotifierTest {
     }
 
     @Test
-    void a_chat_that_is_down_is_told_later() {
+    void notification_is_retried_after_chat_outage() {
         status = 503;
         add(2);
         quietTimePassesAndTwoRoundsRun();
@@ -126,7 +126,7 @@ class ChatNotifierTest {
     }
 
     @Test
-    void what_is_dealt_with_makes_no_notice_and_what_grows_again_does() {
+    void notifies_of_new_entries_but_not_resolved_ones() {
         inbox.put("file", 3L);
         add(1);
         quietTimePassesAndTwoRoundsRun();
@@ -138,6 +138,6 @@ class ChatNotifierTest {
         inbox.put("file", 2L);
         quietTimePassesAndTwoRoundsRun();
 
-        assertThat(notices).hasSize(2).last().asString().contains("1 new in the inbox, 1 in all");
+        assertThat(notices).hasSize(2).last().asString().contains("1 new in the inbox, 1 in total");
     }
 }

@@ -29,7 +29,7 @@ class DecisionPagesTest {
     private static final String APPROVE = "/desk/approve";
     private static final String CANCEL = "/desk/refund/cancel";
     private static final String APPLIED = "approved and applied";
-    private static final String TRANSFER = "Record a payment by another way";
+    private static final String TRANSFER = "Record a manual payout";
 
     private final DeskFixture desk = DeskFixture.shared();
     private final StoreFixture store = desk.store;
@@ -37,28 +37,28 @@ class DecisionPagesTest {
     private final DeskClient bob = desk.as("bob");
 
     @Test
-    void while_a_payment_is_disputed_its_returned_refund_says_so_and_offers_no_other_way_to_pay() {
+    void returned_refund_offers_no_payout_during_dispute() {
         long refund = store.returned(store.closedAsSucceeded().jobId());
-        store.rows.sendsWereBegun(refund, "2 HOUR");
-        assertThat(ann.open(desk.page("refund", refund)).text()).contains("You do not have it", TRANSFER);
+        store.rows.backdateSends(refund, "2 HOUR");
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("you do not have the money", TRANSFER);
 
         desk.dispute(refund, Dispute.Status.OPEN);
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("The payment is disputed, so the customer may have the money", "Ask for a new refund")
-                .doesNotContain("do not have it", "may be closed", TRANSFER);
+                .contains("This payment is disputed. The customer’s bank may have credited", "Create a new refund")
+                .doesNotContain("do not have the money", "may be closed", TRANSFER);
         Page form = ann.open(desk.page("refund", refund));
         assertThat(form.offered()).isEmpty();
-        assertThat(form.text()).contains("Not possible now Pay it another way The payment is disputed");
+        assertThat(form.text()).contains("Unavailable options Refund by manual payout The payment is disputed");
 
         desk.dispute(refund, Dispute.Status.WON);
         assertThat(ann.open(desk.page("refund", refund)).offered()).containsExactly("paid_another_way");
     }
 
     @Test
-    void when_the_provider_says_that_the_payment_is_refunded_the_customer_probably_has_the_money() {
+    void warns_when_provider_reports_payment_already_refunded() {
         long refund = desk.failed();
-        assertThat(ann.open(desk.page("refund", refund)).text()).contains("was not paid, because", TRANSFER);
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("failed because", TRANSFER);
 
         new EvidenceInbox(store.transactions)
                 .store(
@@ -66,13 +66,14 @@ class DecisionPagesTest {
                         new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("Possibly paid already", "Not confirmed, but counts")
-                .doesNotContain("was not paid, because", TRANSFER, "Ask for a new refund");
-        assertThat(ann.open(desk.paymentPage(refund)).text()).contains("Not explained yet €100.00 Left €0.00");
+                .contains("Possibly refunded already", "Unconfirmed, but counted")
+                .doesNotContain("failed because", TRANSFER, "Create a new refund");
+        assertThat(ann.open(desk.paymentPage(refund)).text())
+                .contains("Unexplained refunds €100.00 Refundable balance €0.00");
     }
 
     @Test
-    void two_people_answer_already_paid() {
+    void two_operators_mark_refund_as_already_paid() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
         Page form = ann.open(desk.page("refund", refund));
@@ -83,44 +84,48 @@ class DecisionPagesTest {
 
         Page proposal = bob.open(desk.page("refund", refund));
         assertThat(proposal.text())
-                .contains("€15.00 of this payment has already gone back", "Lost dispute dp-" + refund);
+                .contains("already received €15.00 back from this payment", "Chargeback dp-" + refund);
         assertThat(proposal.send(APPROVE).text())
-                .contains(APPLIED, "other money from the same payment has paid it", "Ended, because other money")
+                .contains(
+                        APPLIED, "payout for the same purchase covered it", "Closed, because the customer was refunded")
                 .doesNotContain("Refund the difference");
         String key = desk.key(refund).operationKey().value();
         assertThat(ann.open("/desk/find?state=paid_another_way&sums=all").text())
-                .contains(key + " " + desk.payment(refund) + " €15.00 Paid another way")
-                .containsPattern("in all Paid another way €");
+                .contains(key + " " + desk.payment(refund) + " €15.00 Refunded another way")
+                .containsPattern("in total Refunded another way €");
         assertThat(ann.open("/desk/find?state=failed").text()).doesNotContain(key + " ");
     }
 
     @Test
-    void already_paid_with_less_money_offers_the_difference() {
+    void partly_paid_refund_offers_to_refund_difference() {
         long refund = store.accepted();
         // The shop's own other refund pays nothing of this one.
         store.accepted(desk.payment(refund));
         stopByDashboardRefunds(refund, 1_010);
         String page = desk.page("refund", refund);
-        assertThat(ann.open(page).text()).contains("The other money is €4.90 less than this refund");
+        assertThat(ann.open(page).text()).contains("refunds, chargebacks and payouts total €4.90 less than this refund");
         ann.open(page).decide(DECIDE, "already_paid");
-        assertThat(bob.open(page).text()).contains("The other money is €4.90 less than this refund");
+        assertThat(bob.open(page).text()).contains("refunds, chargebacks and payouts total €4.90 less than this refund");
 
         Page ended = bob.open(page).send(APPROVE);
 
-        assertThat(ended.text()).contains("Partly paid another way", "€4.90 is missing", "Mark as handled");
+        assertThat(ended.text())
+                .contains("Partly refunded another way", "€4.90 has not been refunded", "Mark as handled");
         Page form = ann.open(ended.select("a:contains(Refund the difference)").attr("href"));
         assertThat(form.select("#refund-amount").val()).isEqualTo("4.90");
         ann.open("/desk/payment/refund?caller=shop&amount=4.90&id=" + desk.payment(refund) + "&key="
                         + form.valueStartingWith("desk-"))
                 .send("/desk/payment/refund", "reason", "shipping");
-        assertThat(ann.open(page).text()).contains("€15.00 Paid another way").doesNotContain("is missing");
+        assertThat(ann.open(page).text())
+                .contains("€15.00 Refunded another way")
+                .doesNotContain("has not been refunded");
     }
 
     @Test
-    void shops_second_refund_is_not_called_a_duplicate() {
+    void second_refund_from_same_shop_is_not_flagged_duplicate() {
         long second = store.accepted(desk.payment(store.closedAsSucceeded().jobId()));
 
-        assertThat(ann.open(desk.page("refund", second)).text()).contains("€15.00 Waiting to be sent");
+        assertThat(ann.open(desk.page("refund", second)).text()).contains("€15.00 Scheduled Original payment");
     }
 
     @Test
@@ -129,10 +134,10 @@ class DecisionPagesTest {
         desk.dispute(refund, Dispute.Status.OPEN);
         String page = desk.page("refund", refund);
         assertThat(desk.as("vera").open(page).text()).doesNotContain("Cancel this refund");
-        assertThat(ann.open(page).text()).contains("Held while the payment is disputed", "This cannot be undone");
+        assertThat(ann.open(page).text()).contains("On hold during a dispute", "This cannot be undone");
 
         assertThat(ann.open(page).send(CANCEL).text())
-                .contains("The refund is cancelled", "Cancelled by ann")
+                .contains("The refund has been cancelled", "Cancelled by ann")
                 .doesNotContain("Cancel this refund");
     }
 
@@ -141,7 +146,7 @@ class DecisionPagesTest {
         long unsent = stopByDashboardRefunds(store.accepted(), 1_500);
         long unanswered = store.inReview().jobId();
 
-        assertThat(ann.open(desk.page("refund", unsent)).send(CANCEL).text()).contains("The refund is cancelled");
+        assertThat(ann.open(desk.page("refund", unsent)).send(CANCEL).text()).contains("The refund has been cancelled");
         Page page = ann.open(desk.page("refund", unanswered));
         assertThat(page.text()).doesNotContain("Cancel this refund");
         assertThat(page.send(
@@ -151,28 +156,29 @@ class DecisionPagesTest {
                                 "key",
                                 desk.key(unanswered).operationKey().value())
                         .text())
-                .contains("The refund was not cancelled", "In review, outcome unknown");
+                .contains("The refund could not be cancelled", "Needs review, outcome unknown");
     }
 
     @Test
-    void an_outdated_proposal_says_so_and_can_only_be_rejected() {
+    void outdated_proposal_can_only_be_rejected() {
         long refund = desk.failed();
         ann.open(desk.page("refund", refund)).decide(DECIDE, "paid_another_way");
-        assertThat(bob.open(desk.page("refund", refund)).text()).contains("Approve: close €15.00");
+        assertThat(bob.open(desk.page("refund", refund)).text())
+                .contains("Approve: mark €15.00 as refunded another way");
 
         desk.dispute(refund, Dispute.Status.OPEN);
 
         Page page = bob.open(desk.page("refund", refund));
         assertThat(page.text())
-                .contains("This decision is out of date", "is disputed")
+                .contains("This decision cannot be approved", "is disputed")
                 .doesNotContain("Approve:");
         assertThat(page.send("/desk/reject", "rejection", "disputed").text())
-                .contains("The decision is rejected", "which was rejected", "Clear it up on the payment’s page")
+                .contains("Decision rejected", "which was rejected", "Resolve this on the payment page")
                 .doesNotContain("ann proposes");
     }
 
     @Test
-    void after_a_later_refund_the_form_names_it_keeps_the_text_and_forgets_the_choice() {
+    void stale_form_keeps_text_and_resets_choice() {
         long refund = desk.failed();
         Page form = ann.open(desk.page("refund", refund));
         long later = store.accepted(desk.payment(refund));
@@ -182,17 +188,17 @@ class DecisionPagesTest {
         assertThat(again.text())
                 .contains(
                         "What changed",
-                        "Open refund " + desk.key(later).operationKey().value());
+                        "Refund in progress: " + desk.key(later).operationKey().value());
         assertThat(again.offered()).containsExactly("both_owed");
         assertThat(again.select("[name=evidence]").eachAttr("value")).containsExactly("ticket 7");
     }
 
     @Test
-    void a_refund_that_was_paid_after_it_failed_is_booked() {
+    void refund_paid_after_failing_is_recorded_as_paid() {
         long refund = desk.failed();
         desk.paid(refund, "late-" + refund);
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("Paid although recorded as failed", "Money for this refund", "late-" + refund);
+                .contains("Refunded, but recorded as failed", "Money sent for this refund", "late-" + refund);
 
         ann.open(desk.page("refund", refund))
                 .decide(DECIDE, "confirm_succeeded", "providerRefundId", "late-" + refund, "amount", "15");
@@ -202,7 +208,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void a_transfer_beyond_the_payment_is_recorded_and_its_difference_accepted_on_the_payments_page() {
+    void manual_payout_above_payment_amount_can_be_recorded() {
         long refund = store.closedAsSucceeded().jobId();
         String page = desk.paymentPage(refund);
         String entry = "payment " + desk.payment(refund);
@@ -210,26 +216,28 @@ class DecisionPagesTest {
         assertThat(ann.open(page)
                         .decide(CORRECT, "record_transfer", "amount", "9,000")
                         .text())
-                .contains("Nothing was saved. The amount must be");
+                .contains("Nothing was saved. Enter an amount greater than zero");
 
         assertThat(ann.open(page)
                         .decide(CORRECT, "record_transfer", "amount", "90")
                         .text())
-                .contains("Payment by another way is not approved: €90.00")
+                .contains("Manual payout is not approved: €90.00")
                 .doesNotContain("Approve:");
-        assertThat(ann.open("/desk").text()).contains("Order " + desk.payment(refund) + " · shop · Ledger · yours");
+        assertThat(ann.open("/desk").text())
+                .contains("Order " + desk.payment(refund) + " · shop · Ledger · proposed by you");
         assertThat(bob.open("/desk").select("a").eachAttr("href")).contains(page);
-        assertThat(bob.open("/desk/many?cause=proposed").text()).containsPattern(entry + " .*Open it to approve it");
+        assertThat(bob.open("/desk/many?cause=proposed").text())
+                .containsPattern(entry + " .*Open this decision to approve it");
         Page difference = bob.open(page).send(APPROVE);
-        assertThat(difference.text()).contains(APPLIED, "More was given back than paid: €5.00");
+        assertThat(difference.text()).contains(APPLIED, "Refunded more than the customer paid: €5.00");
 
-        difference.decide(CORRECT, "accept_difference", "accept_difference", option(difference, "More was given"));
+        difference.decide(CORRECT, "accept_difference", "accept_difference", option(difference, "Refunded more than"));
         assertThat(ann.open(page).send(APPROVE).text()).contains(APPLIED, "€5.00 Accepted");
         assertThat(ann.open("/desk").text()).doesNotContain(entry + " ");
     }
 
     @Test
-    void two_people_close_a_dispute_as_lost() {
+    void two_operators_close_dispute_as_lost() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.OPEN);
         String page = desk.paymentPage(refund);
@@ -237,12 +245,12 @@ class DecisionPagesTest {
         String id = "dp-" + refund;
         ann.open(page).decide(CORRECT, "close_dispute", "close_dispute", id, "lost", "15");
 
-        assertThat(bob.open(page).text()).contains("Close the dispute with a loss of €15.00", "It names " + id);
-        assertThat(bob.open(page).send(APPROVE).text()).contains(APPLIED, "Lost in disputes €15.00", "closed by us");
+        assertThat(bob.open(page).text()).contains("Close the dispute with a loss of €15.00", "Applies to " + id);
+        assertThat(bob.open(page).send(APPROVE).text()).contains(APPLIED, "Chargebacks €15.00", "Closed by our staff");
     }
 
     @Test
-    void the_approver_is_warned_that_the_shops_loss_may_be_the_providers() {
+    void approver_is_warned_of_possibly_duplicate_dispute_loss() {
         long refund = desk.failed();
         desk.store.disputes.reportLoss(StoreFixture.SHOP, desk.payment(refund), "cb", 1_500L, false);
         desk.dispute(refund, Dispute.Status.LOST);
@@ -250,53 +258,55 @@ class DecisionPagesTest {
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", option(ann.open(page), "caller:cb"));
 
-        assertThat(bob.open(page).text()).contains("Only the shop has reported this loss");
+        assertThat(bob.open(page).text()).contains("Only the shop reported this chargeback");
     }
 
     @Test
-    void two_people_dismiss_an_outflow_and_confirm_it_again() {
+    void two_operators_dismiss_and_restore_external_refund() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
         String page = desk.paymentPage(refund);
-        String dispute = option(ann.open(page), "Lost dispute");
+        String dispute = option(ann.open(page), "Chargeback");
 
         ann.open(page).decide(CORRECT, "dismiss_outflow", "dismiss_outflow", dispute);
-        assertThat(bob.open(page).text()).contains("last answer does not agree");
-        assertThat(bob.open(page).send(APPROVE).text()).contains("Does not count", "Left €100.00");
+        assertThat(bob.open(page).text()).contains("conflicts with the provider’s latest report");
+        assertThat(bob.open(page).send(APPROVE).text()).contains("Not counted", "Refundable balance €100.00");
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", dispute);
-        assertThat(bob.open(page).send(APPROVE).text()).contains("Lost in disputes €15.00 Left €85.00");
+        assertThat(bob.open(page).send(APPROVE).text()).contains("Chargebacks €15.00 Refundable balance €85.00");
     }
 
     @Test
-    void many_are_offered_only_what_may_be_decided_together_and_a_second_person_approves() {
+    void bulk_form_offers_only_bulk_decisions_and_needs_approval() {
         long refund = store.inReview().jobId();
         String key = desk.key(refund).operationKey().value();
         Page list = ann.open("/desk/many?cause=outcome_unknown");
         assertThat(list.offered()).containsExactly("send_again", "confirm_nothing_moved", "look_up_again");
 
-        assertThat(list.text()).contains("Nobody knows", "For “It was paid: book it”, open");
+        assertThat(list.text()).contains("Nobody knows", "“Mark as refunded” is not available in bulk");
 
         String row = list.valueStartingWith("shop/" + key + "/");
         assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
                         .text())
-                .contains("1 of 1 saved", "Waits for a second person");
+                .contains("1 of 1 saved", "Decision awaiting approval.");
 
         Page proposals = bob.open("/desk/many?cause=proposed");
-        String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
+        String proposal = proposals.valueStartingWith(store.reviewState(refund).proposal() + "/");
         assertThat(ticked(proposals)).as("the provider may have paid it").doesNotContain(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains(key + " Applied. Failed");
     }
 
     @Test
-    void both_owed_is_decided_in_bulk() {
+    void possible_duplicates_can_be_confirmed_as_owed_in_bulk() {
         long refund = stopByDashboardRefunds(store.accepted(), 700, 800);
         assertThat(ann.open(desk.page("refund", refund)).offered()).startsWith("already_paid", "both_owed");
         Page list = ann.open("/desk/many?cause=possible_duplicate");
         String row =
                 list.valueStartingWith("shop/" + desk.key(refund).operationKey().value() + "/");
-        String[] externalMoney = {"€15.00 of this payment has already gone back", "€8.00 · Refund", "€7.00 · Refund"};
+        String[] externalMoney = {
+            "already received €15.00 back from this payment", "€8.00 · Provider refund", "€7.00 · Provider refund"
+        };
 
         assertThat(list.offered()).startsWith("already_paid", "both_owed");
         assertThat(list.text()).contains(externalMoney);
@@ -305,18 +315,18 @@ class DecisionPagesTest {
                 .contains(row);
         assertThat(list.decide("/desk/many/decide", "both_owed", "selected", row)
                         .text())
-                .contains("Waits for a second person");
+                .contains("Decision awaiting approval.");
 
         Page proposals = bob.open("/desk/many?cause=proposed");
-        String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
+        String proposal = proposals.valueStartingWith(store.reviewState(refund).proposal() + "/");
         assertThat(proposals.text()).contains(externalMoney);
         assertThat(ticked(proposals)).doesNotContain(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
-                .contains("Applied. On its way");
+                .contains("Applied. Scheduled or pending");
     }
 
     @Test
-    void wrong_amounts_are_booked_together_and_changed_ones_are_skipped() {
+    void bulk_recording_of_mismatched_amounts_skips_changed_refunds() {
         var reviews = new ReviewFixture(store);
         long more = reviews.provenWrongAmount(1_501);
         long less = reviews.provenWrongAmount(1_400, ReportedRefund.Status.PENDING);
@@ -326,10 +336,11 @@ class DecisionPagesTest {
         Page list = ann.open("/desk/many?cause=amount_mismatch&all=true");
         assertThat(list.text())
                 .contains(
-                        "To book: €15.01, which is €0.01 more than requested. pr-" + more + " · refunded",
-                        "To book: €14.00, which is €1.00 less",
-                        "pr-" + less + " · accepted, not finished yet",
-                        "has not confirmed another amount")
+                        "Amount to record as refunded: €15.01, which is €0.01 more than requested. pr-" + more
+                                + " · refunded",
+                        "Amount to record as refunded: €14.00, which is €1.00 less",
+                        "pr-" + less + " · pending",
+                        "has not confirmed the amount")
                 .doesNotContain("€18.00");
         assertThat(ticked(list)).contains(row(list, more), row(list, less)).doesNotContain(row(list, unproven));
 
@@ -339,32 +350,34 @@ class DecisionPagesTest {
         assertThat(list.decide("/desk/many/decide", "confirm_succeeded", rows).text())
                 .contains(
                         "3 of 5 saved",
-                        key(changesEarly) + " Not saved The facts changed",
-                        key(unproven) + " Not saved This cannot be decided together");
-        assertThat(ann.open("/desk/many?cause=amount_mismatch").text()).contains("its payment has other refunds");
+                        key(changesEarly) + " Not saved The refund or payment changed",
+                        key(unproven) + " Not saved This item cannot be decided in bulk");
+        assertThat(ann.open("/desk/many?cause=amount_mismatch").text()).contains("the payment has other refunds");
 
         Page proposals = bob.open("/desk/many?cause=proposed&all=true");
         List<String> approvals = Stream.of(more, less, changesLate)
                 .map(refund ->
-                        proposals.valueStartingWith(store.standing(refund).proposal() + "/"))
+                        proposals.valueStartingWith(store.reviewState(refund).proposal() + "/"))
                 .toList();
         assertThat(ticked(proposals)).containsAll(approvals);
         reviews.outside(desk.payment(changesLate), 100, true);
         assertThat(proposals
                         .send("/desk/many/approve", selected(approvals.stream()))
                         .text())
-                .contains("2 of 3 saved", key(changesLate) + " Not saved The facts changed", "€15.01");
+                .contains("2 of 3 saved", key(changesLate) + " Not saved The refund or payment changed", "€15.01");
         assertThat(Stream.of(more, less).map(store.rows::job))
                 .extracting(job -> job.getState().word() + " " + job.getProviderRefundId() + " " + job.getMovedMinor())
                 .containsExactly("succeeded pr-" + more + " 1501", "succeeded pr-" + less + " 1400");
     }
 
     @Test
-    void refund_that_exceeds_what_is_left_is_closed_in_bulk() {
+    void refunds_exceeding_balance_can_be_closed_in_bulk() {
         long refund = store.accepted(store.payment(1_500, "EUR"));
         stopByDashboardRefunds(refund, 500);
         Page list = ann.open("/desk/many?cause=exceeds_refundable&all=true");
-        String[] money = {"€5.00 of this payment has already gone back", "“Already paid” leaves €10.00 unpaid"};
+        String[] money = {
+            "already received €5.00 back from this payment", "“Already refunded another way”, €10.00 is not refunded"
+        };
         assertThat(list.text()).contains(money);
         assertThat(list.offered()).startsWith("already_paid", "confirm_nothing_moved");
         assertThat(ticked(list)).contains(row(list, refund));
@@ -372,12 +385,12 @@ class DecisionPagesTest {
         list.decide("/desk/many/decide", "already_paid", "selected", row(list, refund));
 
         Page proposals = bob.open("/desk/many?cause=proposed&all=true");
-        String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
+        String proposal = proposals.valueStartingWith(store.reviewState(refund).proposal() + "/");
         assertThat(proposals.text()).contains(money);
         assertThat(ticked(proposals)).contains(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains("1 of 1 saved");
-        assertThat(ann.open(desk.page("refund", refund)).text()).contains("€10.00 is missing");
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("€10.00 has not been refunded");
     }
 
     private String key(long refund) {

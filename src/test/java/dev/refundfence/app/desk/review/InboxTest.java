@@ -13,7 +13,7 @@ import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.report.RefundsOfDay;
+import dev.refundfence.engine.report.DailyRefundTotals;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews.OpenReview;
@@ -69,7 +69,7 @@ class InboxTest {
     }
 
     @Test
-    void refunds_decisions_and_batches_that_wait_are_in_one_list_and_counted_on_every_page() {
+    void lists_and_counts_waiting_refunds_decisions_and_batches() {
         int before = countInMenu(bob.open("/desk"));
         String asked = askedByAnn(store.payment());
         long proposed = proposedByAnn();
@@ -81,9 +81,9 @@ class InboxTest {
 
         assertThat(inbox.select(".work tbody tr").eachText())
                 .hasSize(before + 4)
-                .anyMatch(row -> row.matches("Approve Waits for approval.* Order " + asked + " · .*€1.00.*"))
-                .anyMatch(row -> row.matches("Approve Decision waits.* Order " + desk.payment(proposed) + " · .*"))
-                .anyMatch(row -> row.matches("Approve Batch .* waits for approval 1 line, from ann.*"));
+                .anyMatch(row -> row.matches("Approve Refund awaiting approval.* Order " + asked + " · .*€1.00.*"))
+                .anyMatch(row -> row.matches("Approve Decision awaiting.* Order " + desk.payment(proposed) + " · .*"))
+                .anyMatch(row -> row.matches("Approve Batch .* is awaiting approval 1 line, uploaded by ann.*"));
         assertThat(desk.as("ann")
                         .open("/desk")
                         .select("tr:has(a[href$=batch?id=" + batch + "])")
@@ -95,16 +95,16 @@ class InboxTest {
 
         Page held = bob.open("/desk?cause=held_approval");
         Page after = held.send("/desk/approvals/approve", "refund", held.valueStartingWith("shop/" + asked + "/"));
-        assertThat(after.text()).contains("1 refund is approved");
+        assertThat(after.text()).contains("1 refund approved");
         assertThat(countInMenu(after)).isEqualTo(before + 3);
     }
 
     @Test
-    void a_settlement_file_is_listed_until_its_differences_are_explained() throws IOException {
+    void settlement_file_is_listed_until_differences_are_explained() throws IOException {
         long file = settlementFile("re_unknown");
         String entry = "a[href$=statement?id=" + file + "]";
-        assertThat(bob.open("/desk").select(entry).text()).contains("re_unknown.csv has 1 open difference");
-        assertThat(desk.as("of-outlet").open("/desk").text()).contains("Nothing waits for you");
+        assertThat(bob.open("/desk").select(entry).text()).contains("re_unknown.csv has 1 unresolved difference");
+        assertThat(desk.as("of-outlet").open("/desk").text()).contains("Nothing needs your attention");
 
         Page statement = bob.open("/desk/reconciliation/statement?id=" + file);
         statement.send(
@@ -118,7 +118,7 @@ class InboxTest {
     }
 
     @Test
-    void a_count_of_differences_that_an_explanation_has_overtaken_is_not_stored() throws IOException {
+    void stale_count_of_settlement_differences_is_not_stored() throws IOException {
         long file = settlementFile("re_overtaken");
         Settlements settlements = desk.context.getBean(Settlements.class);
         var differences = new OpenDifferences(store.transactions);
@@ -143,7 +143,7 @@ class InboxTest {
     }
 
     @Test
-    void the_days_figures_count_only_its_own_refunds_by_what_has_become_of_them() {
+    void daily_totals_group_that_days_refunds_by_outcome() {
         List<Long> refunds = List.of(
                 store.closedAsSucceeded().jobId(),
                 store.closedAsSucceeded().jobId(),
@@ -156,7 +156,7 @@ class InboxTest {
                         .formatted(dayBefore, refunds.getFirst(), dayBefore));
         var user = new CurrentUser("bob", List.of(), ZoneId.of("Asia/Taipei"), Instant.parse("2020-03-02T10:00:00Z"));
 
-        var today = new Today(new RefundsOfDay(store.transactions), user);
+        var today = new Today(new DailyRefundTotals(store.transactions), user);
 
         assertThat(today.figures())
                 .containsExactly(
@@ -168,12 +168,12 @@ class InboxTest {
     }
 
     @Test
-    void a_test_account_is_marked_on_every_page() {
+    void test_account_is_labeled_on_every_page() {
         assertThat(bob.open("/desk/batches").select(".test-account").text()).isEqualTo("Test account: Stripe");
     }
 
     @Test
-    void a_decision_that_begins_to_wait_for_approval_is_new_to_the_chat() {
+    void decision_awaiting_approval_triggers_chat_notification() {
         Inbox inbox = desk.context.getBean(Inbox.class);
         long refund = store.inReview().jobId();
         Map<String, Long> before = inbox.sizesByIdentity();
@@ -187,7 +187,7 @@ class InboxTest {
     }
 
     @Test
-    void the_menus_count_is_kept_for_a_while() {
+    void menu_count_is_cached() {
         var counted = new AtomicInteger();
         var nanos = new AtomicLong();
         var menu = new MenuCount(counted::incrementAndGet, nanos::get);
@@ -198,7 +198,7 @@ class InboxTest {
     }
 
     @Test
-    void no_list_takes_more_statements_for_more_rows() throws IOException {
+    void query_count_does_not_grow_with_rows() throws IOException {
         String payment = store.payment();
         long batch = batch("state = 'running', needs_approval = FALSE");
         List<String> lists = List.of(

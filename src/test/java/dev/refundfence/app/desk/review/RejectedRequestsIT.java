@@ -50,12 +50,12 @@ class RejectedRequestsIT {
         ann.assertAccessible().search("pay-rma-8841");
         assertThat(ann.assertAccessible().text())
                 .contains("rma-8841", "€30.00", "Unknown payment")
-                .doesNotContain("No order or refund matches");
+                .doesNotContain("No orders or refunds match");
 
         ann.follow("rma-8841").assertAccessible();
         ann.toggle("rma-8841").type("Reason", "took a voucher").press("Dismiss");
 
-        assertThat(ann.text()).contains("1 request is dismissed");
+        assertThat(ann.text()).contains("1 request was dismissed");
         assertThat(ann.open("/desk").text()).doesNotContain("rma-8841");
         assertThat(ann.open("/desk/audit?action=dismiss_request").text()).contains("rma-8841", "took a voucher");
         assertThat(scene.shop.refunds().request(request))
@@ -82,7 +82,7 @@ class RejectedRequestsIT {
         ann.follow("rma-8842").toggle("rma-8842").type("Reason", "looks wrong");
         http.post("/v1/refunds", "rma-8842", IntakeClient.refundBody("pay-rma-8842", 3_000, "EUR"));
 
-        assertThat(ann.press("Dismiss").text()).contains("Not dismissed", "rma-8842");
+        assertThat(ann.press("Dismiss").text()).contains("were not dismissed", "rma-8842");
         scene.shop.awaitState("rma-8842", "succeeded");
         assertThat(scene.moved("rma-8842")).containsExactly(3_000L);
         assertThat(ann.open("/desk").text()).doesNotContain("rma-8842");

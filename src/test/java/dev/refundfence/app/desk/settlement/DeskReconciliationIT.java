@@ -44,7 +44,7 @@ class DeskReconciliationIT {
     }
 
     @Test
-    void differences_are_shown_by_name_and_worked_off_and_the_statement_is_downloaded() throws IOException {
+    void operator_resolves_differences_and_downloads_statement() throws IOException {
         String report = HEADER
                 + line(refund("closing1"), "-15.00")
                 + line(refund("closing2"), "-51.00")
@@ -56,37 +56,43 @@ class DeskReconciliationIT {
             ann.assertAccessible().picture("closing");
 
             assertThat(ann.text())
-                    .contains("2 differences are open.", "EUR €86.00 3 refunds", "Another amount 1 open", "closing2")
+                    .contains(
+                            "2 differences are unresolved.",
+                            "EUR €86.00 3 refunds",
+                            "Different amount 1 unresolved",
+                            "closing2")
                     .contains(
                             "€51.00 €15.00 Refunded",
-                            "In the file, not in our records 1 open",
-                            "re_9Zk4 of payment pi_unknown · line 4");
+                            "In the file, not in our records 1 unresolved",
+                            "re_9Zk4 for payment pi_unknown · line 4");
             Locator entry = ann.page.locator(".work a[href$='" + ann.page.url().replaceFirst(".*/", "") + "']");
             Waits.awaitUntil(() -> "the file is in the inbox", () -> {
                 ann.open("/desk");
                 return entry.count() == 1;
             });
-            assertThat(entry.innerText()).contains("payout.csv has 2 open differences");
+            assertThat(entry.innerText()).contains("payout.csv has 2 unresolved differences");
             ann.activate(entry);
-            ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
-            assertThat(ann.text()).contains("Tick the differences");
-            ann.toggle("closing2").toggle("re_9Zk4").press("Explain the ticked ones");
+            ann.type("Explanation", "ticket 4711").press("Mark selected as explained");
+            assertThat(ann.text()).contains("Select the differences");
+            ann.toggle("closing2").toggle("re_9Zk4").press("Mark selected as explained");
             assertThat(ann.text())
-                    .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
-            assertThat(ann.download("Download the statement")).contains("Nothing is open.");
+                    .contains(
+                            "2 differences were marked as explained.",
+                            "There are no unresolved differences.",
+                            "Explained by operator ticket 4711");
+            assertThat(ann.download("Download the statement")).contains("No open differences.");
             ann.open("/desk");
             assertThat(entry.count()).isZero();
             assertThat(ann.follow("Reconciliation").assertAccessible().text()).contains("payout.csv Stripe");
             assertThat(ann.open("/desk/refund?caller=" + CALLER + "&key=closing2")
                             .text())
-                    .contains("A settlement file has €51.00 for this refund");
+                    .contains("shows a different amount for this refund: €51.00");
             assertThat(ann.follow("Audit log").text()).contains("payout.csv", "ticket 4711");
         }
     }
 
     @Test
-    void without_javascript_a_wrong_file_is_rejected_by_line_and_a_doubted_one_is_taken_on_request()
-            throws IOException {
+    void upload_rejects_invalid_file_and_confirms_suspicious_file() throws IOException {
         String strangers = HEADER
                 + IntStream.range(0, 20)
                         .mapToObj(i -> line("re_<img/src=x>" + i, "-1.00"))
@@ -96,20 +102,20 @@ class DeskReconciliationIT {
             ann.logIn(STACK.operators().first()).open("/desk/reconciliation");
 
             assertThat(upload(ann, HEADER + line("re_excel", "\"-15,00\"")).text())
-                    .contains("Nothing was stored, because 1 of 1 lines are wrong.", "Line 2: gross is '-15,00'")
-                    .doesNotContain("take it anyway");
+                    .contains("Nothing was stored, because 1 of 1 lines are invalid.", "Line 2: gross is '-15,00'")
+                    .doesNotContain("Import anyway");
             assertThat(upload(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
-                    .contains("1 of 1 lines are wrong");
-            assertThat(upload(ann, strangers).text()).contains("seems to be of another account");
-            assertThat(upload(ann.toggle("take it anyway"), strangers).text())
-                    .contains("20 differences are open.")
+                    .contains("1 of 1 lines are invalid");
+            assertThat(upload(ann, strangers).text()).contains("seems to be from another account");
+            assertThat(upload(ann.toggle("Import anyway"), strangers).text())
+                    .contains("20 differences are unresolved.")
                     .doesNotContain("re_<img/src=x>19");
-            assertThat(ann.follow("More of “In the file").text()).contains("re_<img/src=x>19");
+            assertThat(ann.follow("Show more: In the file").text()).contains("re_<img/src=x>19");
 
             String page = ann.page.url().substring(STACK.applicationUrl().length());
             assertThat(vera.logIn(SharedStack.VIEWER).open(page).text())
                     .contains("re_<img/src=x>19")
-                    .doesNotContain("Explain the ticked ones");
+                    .doesNotContain("Mark selected as explained");
         }
     }
 
@@ -117,8 +123,8 @@ class DeskReconciliationIT {
         desk.select("Provider", "stripe")
                 .attach("Settlement file", Files.writeString(folder.resolve("payout.csv"), report))
                 .press("Compare with our records");
-        while (desk.text().contains("This goes on if you leave the page")) {
-            desk.follow("Look again");
+        while (desk.text().contains("Processing continues if you leave this page")) {
+            desk.follow("Refresh");
         }
         return desk;
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EndToEndTest
 @Tag("long")
 @Tag("desk")
-class DeskErrandsIT {
+class DeskCommonTasksIT {
 
     private static final Money AMOUNT = new Money(8990, "EUR");
 
@@ -64,13 +64,13 @@ class DeskErrandsIT {
 
     /** The shared stack lets one person refund 50.00 CHF of a payment. */
     @Test
-    void refund_an_order() {
+    void operator_refunds_order() {
         scene.capture("18000", new Money(4_500, "CHF"));
 
         assertThat(search("pay-18000").assertAccessible().text())
-                .contains("Up to CHF 50.00 goes out without a second person");
+                .contains("Refunds of up to CHF 50.00 do not need a second approval");
         ann.press("Refund this payment").assertAccessible().picture("refund-dialog");
-        assertThat(ann.text()).contains("Refund CHF 45.00?", "It goes out at once");
+        assertThat(ann.text()).contains("Refund CHF 45.00?", "This refund is sent immediately");
         String key =
                 ann.type("Reason", "ticket 4711").press("Refund CHF").page.url().replaceAll(".*key=", "");
 
@@ -78,11 +78,12 @@ class DeskErrandsIT {
         scene.shop.awaitState(key, "succeeded");
         assertThat(scene.moved("18000")).containsExactly(4_500L);
         assertThat(bob.open("/desk/audit?key=" + key).text())
-                .containsOnlyOnce(scene.stack.operators().first().name() + " Refunded without a second person " + key);
+                .containsOnlyOnce(scene.stack.operators().first().name()
+                        + " Requested a refund without a second approval " + key);
     }
 
     @Test
-    void where_is_my_money() {
+    void operator_finds_refund_status_for_customer() {
         scene.capture("18001", AMOUNT);
         scene.shop
                 .refunds()
@@ -100,12 +101,12 @@ class DeskErrandsIT {
     }
 
     @Test
-    void approve_a_refund() {
+    void operator_approves_refund() {
         scene.ask("return-18002", new Money(90_000, "CHF"), "Never arrived");
         ann.open("/desk?cause=held_approval").assertAccessible();
 
         bob.open("/desk").assertAccessible().follow("Order pay-return-18002").assertAccessible();
-        assertThat(bob.press("Approve and send").text()).contains("1 refund is approved");
+        assertThat(bob.press("Approve and send").text()).contains("1 refund approved");
 
         assertEffort("approve a refund", 2, 1);
         scene.shop.awaitState("return-18002", "succeeded");
@@ -113,22 +114,23 @@ class DeskErrandsIT {
     }
 
     @Test
-    void settle_twenty_equal_reviews() {
+    void operator_resolves_twenty_identical_reviews() {
         List<String> keys =
                 IntStream.range(0, 20).mapToObj(i -> "return-" + (19000 + i)).toList();
         scene.refundedByHand(keys, AMOUNT);
         ann.open(scene.page("refund", keys.getFirst())).assertAccessible();
 
         ann.open("/desk")
-                .follow("Decide together for “Possible duplicate")
+                .follow("Review in bulk for “Possible duplicate")
                 .activate(ann.page.locator(".selection a").first())
                 .assertAccessible();
-        assertThat(decide(ann, "Both are owed", "Decide the selected")).contains("20 of 20 saved");
+        assertThat(decide(ann, "Not a duplicate: both are owed", "Apply to selected"))
+                .contains("20 of 20 saved");
         bob.open("/desk")
-                .follow("Approve together for “Decision waits")
+                .follow("Approve in bulk for “Decision awaiting")
                 .activate(bob.page.locator(".selection a").first());
-        assertThat(bob.assertAccessible().text()).contains("€89.90 of this payment has already gone back");
-        assertThat(bob.press("Approve the selected").text()).contains("20 of 20 saved");
+        assertThat(bob.assertAccessible().text()).contains("already received €89.90 back from this payment");
+        assertThat(bob.press("Approve selected").text()).contains("20 of 20 saved");
 
         assertEffort("settle twenty equal reviews", 7, 2);
         keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
@@ -136,22 +138,23 @@ class DeskErrandsIT {
     }
 
     @Test
-    void book_twenty_wrong_amounts() {
+    void operator_records_twenty_mismatched_amounts() {
         List<String> keys =
                 IntStream.range(0, 20).mapToObj(i -> "return-" + (19100 + i)).toList();
         keys.forEach(key -> scene.wrongAmount(key, new Money(3_000 + 100 * keys.indexOf(key), "EUR"), "Too small"));
 
         ann.open("/desk")
-                .follow("Decide together for “Provider reports another amount")
+                .follow("Review in bulk for “Provider reports a different amount")
                 .activate(ann.page.locator(".selection a").first());
-        assertThat(ann.assertAccessible().text()).contains("To book: €30.01", "To book: €49.01", "€0.01 more");
-        assertThat(decide(ann, "It was paid", "Decide the selected")).contains("20 of 20 saved");
+        assertThat(ann.assertAccessible().text())
+                .contains("Amount to record as refunded: €30.01", "Amount to record as refunded: €49.01", "€0.01 more");
+        assertThat(decide(ann, "Mark as refunded", "Apply to selected")).contains("20 of 20 saved");
         scene.shop.awaitState(keys.getFirst(), "manual_review");
         bob.open("/desk")
-                .follow("Approve together for “Decision waits")
+                .follow("Approve in bulk for “Decision awaiting")
                 .activate(bob.page.locator(".selection a").first());
-        assertThat(bob.assertAccessible().text()).contains("To book: €30.01");
-        assertThat(bob.press("Approve the selected").assertAccessible().text()).contains("20 of 20 saved");
+        assertThat(bob.assertAccessible().text()).contains("Amount to record as refunded: €30.01");
+        assertThat(bob.press("Approve selected").assertAccessible().text()).contains("20 of 20 saved");
 
         assertEffort("book twenty wrong amounts", 7, 2);
         for (String key : keys) {
@@ -168,7 +171,7 @@ class DeskErrandsIT {
     }
 
     @Test
-    void close_a_day_with_one_difference(@TempDir Path folder) throws IOException {
+    void operator_reconciles_day_with_one_difference(@TempDir Path folder) throws IOException {
         scene.ask("return-18003", AMOUNT, "Too large");
         scene.shop.awaitState("return-18003", "succeeded");
         String paid = scene.shop.refunds().status("return-18003").orElseThrow().providerRefundId();
@@ -184,7 +187,7 @@ class DeskErrandsIT {
                 .select("Provider", "stripe")
                 .attach("Settlement file", report)
                 .press("Compare with our records");
-        Locator entry = ann.page.getByText("monday.csv has 1 open difference");
+        Locator entry = ann.page.getByText("monday.csv has 1 unresolved difference");
         String statement = ann.page.url();
         Waits.awaitUntil(() -> "the file is in the inbox", () -> {
             ann.open("/desk");
@@ -193,10 +196,10 @@ class DeskErrandsIT {
         ann.page.navigate(statement);
         ann.assertAccessible()
                 .toggle("re_7Hq2")
-                .type("What you found out", "ticket 4711")
-                .press("Explain the ticked ones");
+                .type("Explanation", "ticket 4711")
+                .press("Mark selected as explained");
 
-        assertThat(ann.text()).contains("Nothing is open.");
+        assertThat(ann.text()).contains("There are no unresolved differences.");
         assertEffort("close a day with one difference", 6, 1);
     }
 
