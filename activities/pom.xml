@@ -8,7 +8,7 @@
     <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-activities</artifactId>
-  <description>Temporal's activities: each takes the workflow's request or fence, and calls the engine.</description>
+  <description>The Temporal activities of the refund workflow, which are thin wrappers around the engine.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

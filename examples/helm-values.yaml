@@ -1,4 +1,9 @@
-# An example for deploy/helm/refund-fence; docs/how-to/deploy.md makes its two Secrets.
+# Example values for deploy/helm/refund-fence (see docs/how-to/deploy.md).
+# First create two Secrets. Put each secret in a file with the name shown here, without a trailing line break:
+#   kubectl create secret generic refunds-migration --from-file=password
+#   kubectl create secret generic refunds --from-file=refunds.db.password --from-file=refunds.callers.shop.secrets \
+#     --from-file=refunds.providers.ledger.secret --from-file=refunds.desk.session-key --from-file=password-of-ann
+# The file "password" contains the migration user's password. The file "password-of-ann" contains {bcrypt} followed by a bcrypt hash.
 fullnameOverride: refunds
 image: {repository: registry.example/refund-fence, tag: "a15e4a8"}
 database: {url: "jdbc:mysql://mysql-router:6446/refunds"}
@@ -8,7 +13,8 @@ workflowAuthentication: signature
 migration: {secret: refunds-migration}
 secret: refunds
 subPath: /refunds
-# The desk and both APIs, inside the company's network.
+# The desk and both APIs, inside the company's network. Use an ingress controller that the internet cannot reach.
+# If a public controller serves this host too, anyone who knows the host name can reach the desk.
 ingress:
   enabled: true
   className: internal

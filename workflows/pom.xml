@@ -31,7 +31,7 @@
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><scope>test</scope></dependency>
     <!-- Finds a real Temporal server for the paths that are also run there. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
-    <!-- Temporal's SDK logs by SLF4J: without this it complains, and its errors are lost. -->
+    <!-- Temporal's SDK logs through SLF4J, so its errors are lost without a logging backend. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>test</scope></dependency>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>refund-fence-client</artifactId>
-  <description>What an order service calls: the interface RefundClient, and its implementation over HTTP.</description>
+  <description>The Java client: the RefundClient interface and its HTTP implementation.</description>
 
   <properties>
     <maven.compiler.release>${client.release}</maven.compiler.release>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>refund-fence-client-testkit</artifactId>
-  <description>A RefundClient in memory, for an order service's own tests.</description>
+  <description>An in-memory RefundClient for an order service's own tests.</description>
 
   <properties>
     <maven.compiler.release>${client.release}</maven.compiler.release>

@@ -1,4 +1,4 @@
-// Requests a refund and waits for its outcome. It may be run again with the same key, and pays once.
+// Requests a refund and waits for its outcome. Running it again with the same key does not refund twice.
 // usage: node refund.mjs KEY PAYMENT_ID CENTS      after: npm ci
 // It reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
 import { createHash, randomUUID } from 'node:crypto';
@@ -8,7 +8,7 @@ import { createSigner, httpbis } from 'http-message-signatures';
 const { REFUND_FENCE_URL, REFUND_FENCE_CALLER, REFUND_FENCE_SECRET } = process.env;
 const signer = createSigner(Buffer.from(REFUND_FENCE_SECRET), 'hmac-sha256', REFUND_FENCE_CALLER);
 
-// Repeats the request, with the same key and a new signature, until the service answers.
+// Retries the request, with the same key and a new signature, until Refund Fence responds.
 async function call(method, path, key, json) {
   const body = json && JSON.stringify(json);
   const digest = body && `sha-256=:${createHash('sha256').update(body).digest('base64')}:`;
@@ -25,7 +25,7 @@ async function call(method, path, key, json) {
       .catch((error) => ({ status: 503, statusText: error.message }));
     if (response.ok) return response.json();
     if (response.status < 500 && response.status !== 429) throw new Error(await response.text()); // docs/how-to/http-api.md says what to do
-    console.error('no answer yet:', response.status, response.statusText);
+    console.error('no response, retrying:', response.status, response.statusText);
     await setTimeout(1000);
   }
 }

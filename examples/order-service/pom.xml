@@ -11,7 +11,7 @@
   <groupId>com.example</groupId>
   <artifactId>order-service</artifactId>
   <version>1.0</version>
-  <description>A shop that takes goods back and refunds them. Copy this folder to begin your own.</description>
+  <description>An example shop that accepts product returns and refunds them. Copy this folder to start your own.</description>
 
   <properties>
     <java.version>17</java.version>

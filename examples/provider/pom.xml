@@ -5,7 +5,7 @@
   <groupId>com.example</groupId>
   <artifactId>paper</artifactId>
   <version>1.0</version>
-  <description>An invented provider, built as a third party would: copy this folder to begin your own.</description>
+  <description>An example adapter for a fictional provider, built as a third-party plugin. Copy this folder to start your own.</description>
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
@@ -14,7 +14,7 @@
   </properties>
 
   <dependencies>
-    <!-- The application has this one. The jar of any other library goes into the folder of plugins. -->
+    <!-- The application provides this dependency. Put the jar of any other library in the plugins folder. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId><version>${refundfence.version}</version><scope>provided</scope></dependency>
     <!-- Brings JUnit and AssertJ. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><version>${refundfence.version}</version><scope>test</scope></dependency>
@@ -22,7 +22,7 @@
 
   <build>
     <plugins>
-      <!-- The defaults of Maven 3.8 know neither Java 21 nor this JUnit. -->
+      <!-- The default plugins of Maven 3.8 support neither Java 21 nor this JUnit version. -->
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version></plugin>
       <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version></plugin>
     </plugins>

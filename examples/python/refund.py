@@ -1,4 +1,4 @@
-"""Requests a refund and waits for its outcome. It may be run again with the same key, and pays once.
+"""Requests a refund and waits for its outcome. Running it again with the same key does not refund twice.
 
 usage: python refund.py KEY PAYMENT_ID CENTS      after: pip install -r requirements.txt
 It reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
@@ -21,7 +21,7 @@ class Secret(HTTPSignatureKeyResolver):
 
 
 def call(method, path, key=None, body=None):
-    """Repeats the request, with the same key and a new signature, until the service answers."""
+    """Retries the request, with the same key and a new signature, until Refund Fence responds."""
     data = json.dumps(body).encode() if body else None
     while True:
         headers = {"Content-Type": "application/json", "Idempotency-Key": key, "Prefer": "wait=5"} if body else {}
@@ -40,7 +40,7 @@ def call(method, path, key=None, body=None):
         except OSError as error:
             if isinstance(error, urllib.error.HTTPError) and error.code < 500 and error.code != 429:
                 sys.exit(error.read().decode())  # docs/how-to/http-api.md says what to do for each code
-            print("no answer yet:", error, file=sys.stderr)
+            print("no response, retrying:", error, file=sys.stderr)
             time.sleep(1)
 
 

@@ -23,7 +23,7 @@ import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
 import java.util.UUID;
 
-/** Delegates each step of a refund to the class that implements it. Thread-safe. */
+/** Implements the refund workflow's activities. Each activity delegates to the class that does the work. Thread-safe. */
 public record RefundActivitiesImpl(
         WorkflowRequests requests,
         Withdrawals withdrawals,
@@ -34,7 +34,7 @@ public record RefundActivitiesImpl(
         DeskLinks desk)
         implements RefundActivities {
 
-    /** Tells the address of a refund's page at the desk. */
+    /** Builds the URL of a refund's page in the desk, the web application for operators. */
     public interface DeskLinks {
         String urlOf(RefundKey refund);
     }
@@ -54,11 +54,12 @@ public record RefundActivitiesImpl(
                     case CancellationResult.InProgress busy -> CancelResult.TRY_LATER;
                     case CancellationResult.Cancelled cancelled -> CancelResult.CANCELLED;
                     case CancellationResult.CancelledBeforeRequest successor -> CancelResult.CANCELLED;
-                    // A restore may have lost a refund that was paid.
+                    // A database restore may have lost a refund that was paid, so do not report it as cancelled.
                     case CancellationResult.NotFound lost -> CancelResult.TOO_LATE;
                 };
-            } catch (RecoveryModeException noCancelsNow) {
-                // Not retried here, because the run must keep looking its refund up during recovery.
+            } catch (RecoveryModeException inRecoveryMode) {
+                // Return instead of letting Temporal retry, so that the workflow can continue its lookups during
+                // recovery mode.
                 return CancelResult.TRY_LATER;
             }
         });

@@ -9,22 +9,27 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Authenticates the caller of a request that comes through Temporal, where any user of the namespace could name any caller. Thread-safe. */
+/**
+ * Authenticates requests that arrive through Temporal. Without a signature, any user of the Temporal namespace could claim to be any
+ * caller. Thread-safe.
+ */
 public final class RequestVerifier {
 
     private final Map<String, List<RequestSigner>> signers;
     private final boolean trustsNamespace;
 
     /**
-     * @param signers for each configured caller, one for each of its secrets
-     * @param trustsNamespace whether a request needs no signature. A wrong one is rejected even then
+     * @param signers the signers of each configured caller, one per secret
+     * @param trustsNamespace whether unsigned requests are accepted. An invalid signature is always rejected
      */
     public RequestVerifier(Map<String, List<RequestSigner>> signers, boolean trustsNamespace) {
         this.signers = Map.copyOf(signers);
         this.trustsNamespace = trustsNamespace;
     }
 
-    /** Returns null if the request is authentic. Its caller and key must be valid, and it must have passed {@link #decrypt}. */
+    /**
+     * Returns null if the request is authentic, and the rejection otherwise. Call {@link #decrypt} and validate the caller and key first.
+     */
     @Nullable
     Rejected verify(RefundRequest request) {
         if (request.signature() == null && request.encryptedText() == null) {
@@ -36,7 +41,7 @@ public final class RequestVerifier {
         }
         return new Rejected(
                 RejectionCode.SIGNATURE_INVALID,
-                "signature: it does not match this request under any of refunds.callers." + request.caller()
+                "signature: does not match the request for any secret in refunds.callers." + request.caller()
                         + ".secrets. Check the caller and the secret, and sign exactly the fields that you send, without nulls");
     }
 
@@ -44,7 +49,7 @@ public final class RequestVerifier {
         if (!trustsNamespace) {
             return new Rejected(
                     RejectionCode.SIGNATURE_MISSING,
-                    "signature: this installation requires one. Sign the request as docs/reference/workflow.md shows");
+                    "signature: required by this installation. Sign the request as described in docs/reference/workflow.md");
         }
         return signers.containsKey(request.caller())
                 ? null
@@ -54,7 +59,9 @@ public final class RequestVerifier {
                                 + " is not configured. Use one of the names under refunds.callers");
     }
 
-    /** The request with reason, metadata and provider fields in plain text. Unchanged if none of the caller's secrets decrypts them. */
+    /**
+     * Decrypts the reason, metadata and provider fields. Returns the request unchanged if none of the caller's secrets can decrypt them.
+     */
     RefundRequest decrypt(RefundRequest request) {
         if (request.encryptedText() == null) {
             return request;

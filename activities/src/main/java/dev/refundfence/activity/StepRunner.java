@@ -10,15 +10,16 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Runs an activity with the refund's id in the log context, and maps database failures to Temporal failure types. Temporal then retries a
- * database step, which is safe because each step is idempotent, or is rejected once its claim on the refund has been replaced.
+ * Runs an activity with the workflow ID in the log context, and converts database errors to retryable Temporal failures.
+ *
+ * <p>Retrying a database step is safe. Each step is either idempotent, or rejected once a newer claim has replaced its claim on the refund.
  */
 final class StepRunner {
 
-    /** The failure type if the database was unreachable or rolled the step back. */
+    /** The failure type used when the database was unreachable or rolled the transaction back. */
     private static final String DATABASE_UNAVAILABLE = "DatabaseUnavailable";
 
-    /** The failure type if the connection was lost during COMMIT. The retry finds out whether the step committed. */
+    /** The failure type used when the connection was lost during COMMIT. The retry detects whether the transaction committed. */
     private static final String COMMIT_UNKNOWN = "CommitUnknown";
 
     private static final Logger LOG = LoggerFactory.getLogger(StepRunner.class);

@@ -13,8 +13,10 @@ import dev.refundfence.workflow.contract.RefundRequestValidator;
 public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests, RejectedRequests rejectedRequests) {
 
     /**
-     * Accepts a refund request from inside the refund's workflow, so it starts no workflow. A repeat of a request that we have already
-     * stored needs no signature: it changes nothing, and any user of the Temporal namespace can read the result anyway.
+     * Accepts a refund request. This method runs inside the refund's workflow, so it does not start a workflow.
+     *
+     * <p>A repeat of a stored request needs no signature. The repeat changes nothing, and any user of the Temporal namespace can already
+     * read the result.
      */
     IntakeResult accept(RefundRequest refundRequest) {
         RefundRequest decrypted = verifier.decrypt(refundRequest);
@@ -24,10 +26,10 @@ public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests
                 if (unauthenticated != null) {
                     yield requests.intake().rejectUnlessStored(request, unauthenticated);
                 }
-                IntakeResult answer = requests.withoutWorkflowStart().accept(request, Requester.SHOP);
-                yield answer instanceof IntakeResult.Rejected rejected
+                IntakeResult result = requests.withoutWorkflowStart().accept(request, Requester.SHOP);
+                yield result instanceof IntakeResult.Rejected rejected
                         ? recordRejection(request.key(), decrypted, rejected)
-                        : answer;
+                        : result;
             }
             case RefundRequestValidator.Rejected malformed -> {
                 var rejected = new IntakeResult.Rejected(malformed.code(), malformed.message());

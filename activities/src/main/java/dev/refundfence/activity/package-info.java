@@ -1,4 +1,4 @@
-/** Temporal's activities. Each takes the workflow's request or fence, and calls the engine. */
+/** The Temporal activities of the refund workflow. Each activity is a thin wrapper around the engine. */
 @NullMarked
 package dev.refundfence.activity;
 

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The activities as Temporal's worker runs them, with a real database and a scripted provider. */
+/** Runs the activities in Temporal's test environment, with a real database and a scripted provider. */
 @Tag("service")
 class RefundActivitiesTest {
     private static final Permits PERMITS = new Permits(StoreFixture.LEDGER, 1);
@@ -101,9 +101,10 @@ class RefundActivitiesTest {
         "DECLINED, FAIL, FAILED",
         "MISMATCH, MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void only_the_verdicts_activity_writes(OutcomeKind response, Verdict verdict, RefundState state) {
-        Fence fence = store.held();
-        provider.answersNext(send -> new ProviderResult(
+    void only_activity_matching_provider_response_updates_refund(
+            OutcomeKind response, Verdict verdict, RefundState state) {
+        Fence fence = store.newClaim();
+        provider.onNextCall(send -> new ProviderResult(
                 OutcomeColumns.toOutcome(response, "re_1", "words", null, false), new Response("200", null, "{}")));
         Map<Verdict, Function<Fence, WriteResult>> writes = new EnumMap<>(Map.of(
                 Verdict.COMPLETE, activities::complete,
@@ -119,13 +120,13 @@ class RefundActivitiesTest {
             assertThat(other.apply(fence)).isEqualTo(WriteResult.verdictChanged(verdict));
         }
         assertThat(stateOf(fence)).isEqualTo(RefundState.RUNNING);
-        assertThat(matching.apply(fence).result()).isEqualTo(WriteResult.Result.APPLIED);
+        assertThat(matching.apply(fence).result()).isEqualTo(WriteResult.Status.APPLIED);
         assertThat(stateOf(fence)).isEqualTo(state);
     }
 
     @Test
     void repeated_send_calls_the_provider_once() {
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
 
         assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(Verdict.COMPLETE);
         assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(Verdict.COMPLETE);
@@ -134,9 +135,9 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void superseded_fence_does_nothing() {
-        Fence fence = store.held();
-        store.takenOver(fence);
+    void superseded_claim_cannot_send_or_write() {
+        Fence fence = store.newClaim();
+        store.takeOver(fence);
 
         assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(Verdict.SUPERSEDED);
         assertThat(activities.reschedule(fence)).isEqualTo(WriteResult.SUPERSEDED);
@@ -145,11 +146,11 @@ class RefundActivitiesTest {
 
     @Test
     void lost_response_is_reconciled() {
-        Fence send = store.held();
+        Fence send = store.newClaim();
         provider.losesNextResponse();
         assertThat(activities.send(send, PERMITS).verdict()).isEqualTo(Verdict.RESCHEDULE);
         assertThat(activities.reschedule(send).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
-        store.rows.isDue(send.jobId());
+        store.rows.makeDue(send.jobId());
 
         Fence lookup = store.claimed(send.jobId());
 
@@ -160,8 +161,8 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void unused_claim_can_be_cancelled() {
-        Fence fence = store.held();
+    void claimed_but_unsent_refund_can_be_cancelled() {
+        Fence fence = store.newClaim();
 
         activities.reschedule(fence);
 
@@ -173,18 +174,18 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void cancel_is_too_late_once_the_send_has_begun() {
-        Fence begun = store.sending();
-        Fence paid = store.held();
+    void cancel_is_too_late_once_send_starts() {
+        Fence sending = store.newStartedSend();
+        Fence paid = store.newClaim();
         activities.send(paid, PERMITS);
         activities.complete(paid);
 
-        assertThat(activities.cancel(keyOf(begun))).isEqualTo(CancelResult.TOO_LATE);
+        assertThat(activities.cancel(keyOf(sending))).isEqualTo(CancelResult.TOO_LATE);
         assertThat(activities.cancel(keyOf(paid))).isEqualTo(CancelResult.TOO_LATE);
     }
 
     @Test
-    void lost_refund_is_not_reported_as_cancelled() {
+    void missing_refund_is_not_reported_as_cancelled() {
         assertThat(activities.cancel(new RefundKey(StoreFixture.SHOP, new OperationKey("lost"))))
                 .isEqualTo(CancelResult.TOO_LATE);
     }
@@ -198,17 +199,17 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void lost_commit_is_retryable() {
-        Fence fence = store.sending();
-        database.loseNextAnswerTo("commit");
+    void lost_commit_acknowledgment_is_retryable() {
+        Fence fence = store.newStartedSend();
+        database.loseNextResponseTo("commit");
 
         assertRetryableFailure(() -> activities.reschedule(fence), "CommitUnknown");
-        assertThat(activities.reschedule(fence).result()).isEqualTo(WriteResult.Result.ALREADY_APPLIED);
+        assertThat(activities.reschedule(fence).result()).isEqualTo(WriteResult.Status.ALREADY_APPLIED);
     }
 
     @Test
     void database_outage_is_retryable() {
-        Fence fence = store.sending();
+        Fence fence = store.newStartedSend();
         database.refuseConnections(1);
 
         assertRetryableFailure(() -> activities.reschedule(fence), "DatabaseUnavailable");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Validation and authentication of the requests that come through Temporal, against a real database. */
+/** Tests the validation and authentication of requests that arrive through Temporal, against a real database. */
 @Tag("service")
 class WorkflowRequestsTest {
     private static final RequestSigner OLD_SECRET = new RequestSigner("o".repeat(32));
@@ -55,7 +55,7 @@ class WorkflowRequestsTest {
     }
 
     @Test
-    void accepts_each_secret_of_the_caller() {
+    void accepts_old_and_new_secret() {
         var second = new RefundRequest(
                 "shop", key + "-2", payment, 500L, "EUR", "broken", null, null, null, null, null, null);
 
@@ -96,7 +96,7 @@ class WorkflowRequestsTest {
     }
 
     @Test
-    void only_an_exact_repeat_needs_no_signature() {
+    void only_repeat_of_stored_request_may_be_unsigned() {
         requiringSignatures.accept(NEW_SECRET.sign(request));
 
         assertThat(requiringSignatures.accept(request)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
@@ -108,7 +108,7 @@ class WorkflowRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"USD", "euro"})
-    void only_an_authenticated_rejection_is_recorded(String currency) {
+    void rejection_is_recorded_only_for_authenticated_caller(String currency) {
         var rejected = new RejectedRequests(STORE.transactions);
         RefundRequest wrong = RefundRequest.of("shop", key, payment, 1500, currency);
 
@@ -122,7 +122,8 @@ class WorkflowRequestsTest {
         assertThat(rejected.ofPayment("shop", List.of(payment))).hasSize(2);
     }
 
-    // An exception in the next two tests would be retried forever, and the run would block its key.
+    // If the inputs of the next two tests caused an exception, Temporal would retry the activity forever. The stuck run
+    // would then block later requests with the same operation key.
 
     @ParameterizedTest
     @ValueSource(longs = {0, -1, Long.MIN_VALUE, Long.MAX_VALUE})
@@ -134,7 +135,7 @@ class WorkflowRequestsTest {
     }
 
     @Test
-    void stores_unusual_text() {
+    void accepts_control_characters_and_huge_metadata() {
         String text = "\0 \ud800 \ud83d\ude00";
         RefundRequest unusual = withText(text, Map.of(text, text, "long", "x".repeat(1_500_000)));
 

@@ -12,30 +12,30 @@ import java.util.List;
 
 /** The timeouts and retry policies of the workflow's activities. */
 final class ActivityStubs {
-    // Longer than a wait for a row lock plus a reconnect.
+    // Long enough to wait for a row lock and reconnect to the database.
     private static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(10);
 
-    // Accepting a request may read its payment at the provider, in several calls that each have their own timeout.
-    // With a shorter limit, the step would be repeated for as long as the provider is slow.
+    // Accepting a request may read the payment from the provider, which takes several calls with their own timeouts.
+    // With a shorter limit, the activity would keep timing out for as long as the provider is slow.
     private static final Duration ACCEPT_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration MIN_CALL_TIMEOUT = Duration.ofSeconds(1);
 
-    // A longer wait between retries becomes a durable timer, which does not occupy a worker.
+    // A longer delay between retries uses a durable timer, which does not occupy a worker.
     private static final Duration LOCAL_RETRY_THRESHOLD = Duration.ofMillis(500);
 
     private static final RetryOptions RETRY_FOREVER = RetryOptions.newBuilder()
             .setInitialInterval(Duration.ofMillis(200))
             .setMaximumInterval(Duration.ofSeconds(30))
-            // Without a maximum of attempts or an overall time limit, the SDK does not retry a local activity at all.
+            // The SDK retries a local activity only if it has a maximum number of attempts or an overall timeout.
             .setMaximumAttempts(Integer.MAX_VALUE)
             .build();
 
     private ActivityStubs() {}
 
     /**
-     * For {@code send} and {@code reconcile}: regular activities without retries. They time out with the claim's {@code lease}, which is
-     * longer than any provider call.
+     * Returns the stub for {@code send} and {@code reconcile}, which are regular activities without retries. They time out when the claim's
+     * {@code lease} expires. The lease is longer than any provider call.
      */
     static RefundActivities providerCall(String summary, Duration lease) {
         return Workflow.newActivityStub(
@@ -48,23 +48,26 @@ final class ActivityStubs {
                         .build());
     }
 
-    /** For steps that are one short transaction: local activities, retried until the database responds. */
+    /** Returns the stub for steps that run one short transaction. These are local activities, retried until the database responds. */
     static RefundActivities databaseSteps() {
         return Workflow.newLocalActivityStub(
                 RefundActivities.class, localOptions(DATABASE_TIMEOUT).build());
     }
 
-    /** Like {@link #databaseSteps}, with time to read the payment at the provider. */
+    /** Like {@link #databaseSteps}, with a longer timeout for reading the payment from the provider. */
     static RefundActivities acceptStep() {
         return Workflow.newLocalActivityStub(
                 RefundActivities.class,
                 localOptions(ACCEPT_TIMEOUT)
-                        // The history has the request already, as the input of the run or of its update.
+                        // The history already contains the request, as the input of the workflow or the update.
                         .setDoNotIncludeArgumentsIntoMarker(true)
                         .build());
     }
 
-    /** A regular activity, so that the steps before it are in the history when it terminates the run. */
+    /**
+     * Returns the stub for {@code replaceRun}. It is a regular activity, so that the earlier steps are saved in the history before it
+     * terminates the run.
+     */
     static RefundActivities replaceRunStep() {
         return Workflow.newActivityStub(
                 RefundActivities.class,

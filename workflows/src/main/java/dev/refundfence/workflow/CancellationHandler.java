@@ -10,14 +10,14 @@ import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Turns a cancellation of the workflow, such as the UI's "Request Cancellation", into a cancellation of its refund. */
+/** Cancels the refund when its workflow is cancelled, for example with "Request Cancellation" in Temporal's UI. */
 final class CancellationHandler {
-    // Not shorter, because each try adds to the history, and a cancelled run cannot continue as new.
+    // Retry slowly, because each retry adds events to the history, and a cancelled run cannot continue-as-new.
     private static final Duration RETRY_INTERVAL = Duration.ofMinutes(5);
 
     private final Promise<String> request = CancellationScope.current().getCancellationRequest();
 
-    /** {@code onRequest} runs when the cancellation is requested. */
+    /** Creates a handler that runs {@code onRequest} when cancellation is requested. */
     CancellationHandler(Runnable onRequest) {
         var unused = request.thenApply(reason -> {
             onRequest.run();
@@ -26,8 +26,8 @@ final class CancellationHandler {
     }
 
     /**
-     * Runs {@code steps} so that a cancellation does not interrupt them. A send that is under way may pay the customer, so its result must
-     * still be written.
+     * Runs {@code steps} in a scope that cancellation does not interrupt. A send in progress may pay the customer, so its result must still
+     * be written.
      */
     <T> T runUninterrupted(Supplier<T> steps) {
         CompletablePromise<T> result = Workflow.newPromise();
@@ -40,19 +40,28 @@ final class CancellationHandler {
         return request.isCompleted();
     }
 
-    /** Does not return if it is too late to cancel. If that cannot be decided yet, the next call tries again. */
+    /**
+     * Cancels the refund if the workflow was cancelled. If it is too late to cancel, this method replaces the run and does not return. If
+     * the refund cannot be cancelled yet, for example in recovery mode, the next call tries again.
+     */
     void cancelRefundIfRequested(RefundKey key) {
         if (isRequested() && ActivityStubs.databaseSteps().cancel(key) == CancelResult.TOO_LATE) {
             replaceRun(key);
         }
     }
 
-    /** Shortens a wait while a cancellation is undecided. No signal comes when it can be decided, such as after recovery mode. */
+    /**
+     * Caps a sleep while a cancellation is pending. The workflow must poll, because no signal arrives when cancelling becomes possible
+     * again, for example after recovery mode.
+     */
     Duration limitWait(Duration wait) {
         return isRequested() && wait.compareTo(RETRY_INTERVAL) > 0 ? RETRY_INTERVAL : wait;
     }
 
-    /** Call this before the run ends. Does not return if a cancellation was requested, but the refund has ended in another way. */
+    /**
+     * Call this method before the run completes. If the workflow was cancelled but the refund reached a different final state, this method
+     * replaces the run and does not return.
+     */
     void replaceRunIfCancelCameTooLate(RefundKey key, RefundState finalState) {
         if (isRequested() && finalState != RefundState.CANCELLED) {
             replaceRun(key);
@@ -60,8 +69,8 @@ final class CancellationHandler {
     }
 
     /**
-     * Terminates this run and starts a new one. Once a cancellation is requested, the Java SDK closes a run as Canceled whatever it
-     * returns, so the caller would take a paid refund for a cancelled one.
+     * Terminates this run and starts a new one. After a cancellation request, the Java SDK closes a run as Canceled regardless of its
+     * result. Without a new run, the caller would see a paid refund as cancelled.
      */
     private static void replaceRun(RefundKey key) {
         Workflow.await(Workflow::isEveryHandlerFinished);

@@ -26,26 +26,25 @@ final class ClientResults {
 
     private ClientResults() {}
 
-    static AcceptResult toAcceptResult(IntakeResult answer) {
-        if (answer instanceof IntakeResult.Rejected rejected) {
+    static AcceptResult toAcceptResult(IntakeResult intake) {
+        if (intake instanceof IntakeResult.Rejected rejected) {
             return new AcceptResult(
                     AcceptResult.REJECTED,
-                    isStored(answer) ? RefundState.FAILED.word() : null,
+                    isStored(intake) ? RefundState.FAILED.word() : null,
                     rejected.code().word(),
                     withWorkflowFieldNames(rejected.message()),
                     rejected.refundableMinor());
         }
-        if (answer instanceof IntakeResult.Conflict conflict) {
+        if (intake instanceof IntakeResult.Conflict conflict) {
             return new AcceptResult(
                     AcceptResult.CONFLICT, null, KEY_CONFLICT_CODE, withWorkflowFieldNames(conflict.message()), null);
         }
-        if (answer instanceof IntakeResult.Accepted accepted) {
+        if (intake instanceof IntakeResult.Accepted accepted) {
             return new AcceptResult(
                     AcceptResult.ACCEPTED, accepted.refund().state().word(), null, null, null);
         }
-        RefundStatus storedBefore = ((IntakeResult.AlreadyAccepted) answer).refund();
-        return new AcceptResult(
-                AcceptResult.ALREADY_ACCEPTED, storedBefore.state().word(), null, null, null);
+        RefundStatus existing = ((IntakeResult.AlreadyAccepted) intake).refund();
+        return new AcceptResult(AcceptResult.ALREADY_ACCEPTED, existing.state().word(), null, null, null);
     }
 
     static RefundView toView(RefundStatus status) {
@@ -58,14 +57,14 @@ final class ClientResults {
                 status.providerRefundId());
     }
 
-    /** Whether the request has a refund in the database. One that exceeds what is left is stored as a failed refund. */
-    static boolean isStored(IntakeResult answer) {
-        return answer instanceof IntakeResult.Rejected rejected
+    /** Whether a refund is stored for the request. A request that exceeds the refundable balance is stored too, as a failed refund. */
+    static boolean isStored(IntakeResult intake) {
+        return intake instanceof IntakeResult.Rejected rejected
                 ? rejected.code().isStoredAsFailedRefund()
-                : !(answer instanceof IntakeResult.Conflict);
+                : !(intake instanceof IntakeResult.Conflict);
     }
 
-    /** The result of a closed refund. {@code rejection} says why its request was rejected; null if this run saw no rejection. */
+    /** Builds the workflow's result for a refund in a final state. {@code rejection} is null unless this run's request was rejected. */
     static RefundResult toResult(
             RefundKey key, RefundStatus refund, @Nullable AcceptResult rejection, @Nullable String deskUrl) {
         boolean isPaid = refund.state() == RefundState.SUCCEEDED;
@@ -75,7 +74,8 @@ final class ClientResults {
                 refund.state().word(),
                 isPaid
                         ? moved + " was refunded at " + refund.provider()
-                        : Objects.requireNonNullElse(rejection == null ? null : rejection.message(), whyUnpaid(refund)),
+                        : Objects.requireNonNullElse(
+                                rejection == null ? null : rejection.message(), describeUnpaid(refund)),
                 key.operationKey().value(),
                 refund.paymentId(),
                 requested.minor(),
@@ -88,17 +88,20 @@ final class ClientResults {
                 deskUrl);
     }
 
-    private static String whyUnpaid(RefundStatus refund) {
+    private static String describeUnpaid(RefundStatus refund) {
         if (refund.state() == RefundState.PAID_ANOTHER_WAY) {
-            return "the customer was paid another way, so do not request these " + refund.amount() + " again";
+            return "the customer was refunded another way, so do not request this refund of " + refund.amount()
+                    + " again";
         }
         return refund.amount()
                 + (refund.state() == RefundState.RETURNED
-                        ? " came back from the customer's bank"
-                        : " was not refunded under this key");
+                        ? " was returned by the customer's bank"
+                        : " was not refunded by this request");
     }
 
-    /** Messages name fields as the HTTP API does, such as {@code amount_minor}. The workflow's field is {@code amountMinor}. */
+    /**
+     * Converts the HTTP API's field names in a message, such as {@code amount_minor}, to the workflow's names, such as {@code amountMinor}.
+     */
     private static String withWorkflowFieldNames(String message) {
         return HTTP_FIELD_NAME
                 .matcher(message)

@@ -16,10 +16,11 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 
 /**
- * The workers' data converter: plain JSON that is readable in the UI. Callers keep Temporal's default converter.
+ * The data converter of the refund workers. It writes plain JSON, which is readable in Temporal's UI. Callers use Temporal's default
+ * converter.
  *
- * <p>A caller's request is read strictly, by {@link RequestDecoder}. In our own payloads unknown properties are ignored, because records may
- * change while a refund waits for weeks. Thread-safe.
+ * <p>{@link RequestDecoder} parses a caller's request strictly. Our own payloads may contain unknown properties, because a record can
+ * change in a release while a refund waits for weeks. Thread-safe.
  */
 public final class RefundDataConverter extends DefaultDataConverter {
 
@@ -27,7 +28,7 @@ public final class RefundDataConverter extends DefaultDataConverter {
         super(STANDARD_PAYLOAD_CONVERTERS);
     }
 
-    /** A new converter, for the client options of workers. */
+    /** Creates a converter for a worker's client options. */
     public static DataConverter create() {
         return new RefundDataConverter().withPayloadConverterOverrides(new JacksonJsonPayloadConverter(mapper()));
     }
@@ -41,7 +42,7 @@ public final class RefundDataConverter extends DefaultDataConverter {
         return super.fromPayloads(arguments, classes, types);
     }
 
-    /** Returns this converter. The inherited method would return a plain copy, without {@link #fromPayloads}. */
+    /** Returns this converter. The inherited method would return a copy without our override of {@link #fromPayloads}. */
     @Override
     public DataConverter withContext(SerializationContext context) {
         return this;

@@ -25,14 +25,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes one refund: claim it, send or reconcile it, write the result, and sleep until there is more to do.
+ * Processes one refund. In a loop, the workflow claims the refund, sends it or looks it up at the provider, writes the result, and sleeps
+ * until the next step is due.
  *
- * <p>The database decides everything, and allows one provider call for each claim. So terminating, resetting or losing a run can delay a
- * refund, but cannot pay it twice.
+ * <p>The database holds all state, and allows only one provider call per claim. Terminating, resetting or losing a run can therefore delay
+ * a refund, but cannot pay it twice.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
-    // A refund that is queued, held or in review has no due time, and waits for a signal.
-    // This timer ends the wait if no signal comes, for example because a restore has lost the refund.
+    // A refund that is queued, on hold or in review has no due time, and waits for a signal. This interval is a
+    // fallback in case the signal never arrives, for example because a database restore lost the refund.
     private static final Duration RECHECK_INTERVAL = Duration.ofDays(1);
 
     private final RefundActivities database = ActivityStubs.databaseSteps();
@@ -40,7 +41,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private final CancellationHandler cancellation = new CancellationHandler(this::wake);
     private final RunDisplay display = new RunDisplay();
 
-    // Set when the refund may have changed since the last claim. The run then neither sleeps nor ends.
+    // True if the refund may have changed since the last claim. The run then claims again instead of sleeping or
+    // completing.
     private boolean woken;
 
     @Override
@@ -52,7 +54,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         RefundKey key = requests.acceptInput(request);
         while (true) {
             woken = false;
-            // If it is too late to cancel, this replaces the run and does not return.
+            // If a cancellation came too late, this call replaces the run and does not return.
             cancellation.cancelRefundIfRequested(key);
 
             ClaimResult claim = database.claim(key, Workflow.randomUUID());
@@ -62,7 +64,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
                 refund = writeResult(claim.fence(), verdict).orElse(refund);
             }
 
-            // Let an "accept" update respond before the run ends.
+            // Let any pending "accept" update return its result before the run completes.
             Workflow.await(Workflow::isEveryHandlerFinished);
             if (refund.state().isClosed() && !woken) {
                 return finish(key, refund, claim.deskUrl());
@@ -72,27 +74,28 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         }
     }
 
-    /** Calls the provider once. The verdict names the activity that writes the result. */
+    /** Calls the provider once, and returns the step that should record the result. */
     private Verdict sendOrReconcile(Fence fence, Permits permits, RefundStatus refund) {
         boolean isSend = refund.nextAction() == NextAction.SEND;
         if (isSend && cancellation.isRequested()) {
-            // Give the claim back unused, and cancel the refund in the next pass.
+            // Release the claim without sending. The next iteration of the loop cancels the refund.
             wake();
             return Verdict.RESCHEDULE;
         }
-        Duration restOfLease = requireNonNull(refund.dueIn());
-        RefundActivities provider = ActivityStubs.providerCall(display.showCall(refund), restOfLease);
+        Duration remainingLease = requireNonNull(refund.dueIn());
+        RefundActivities provider = ActivityStubs.providerCall(display.showCall(refund), remainingLease);
         try {
             CallReport report = isSend ? provider.send(fence, permits) : provider.reconcile(fence, permits);
-            display.noteOutcome(report);
+            display.rememberOutcome(report);
             return report.verdict();
         } catch (ActivityFailure outcomeUnknown) {
-            // Unknown is not failed. The database knows whether the call began, and schedules a lookup if it did.
+            // The activity failed or timed out, but the provider may still have paid. The database knows whether the
+            // call started, and schedules a lookup if it did.
             return Verdict.RESCHEDULE;
         }
     }
 
-    /** Ends the claim. Returns the refund's new status, or nothing if a newer claim has replaced ours. */
+    /** Writes the result and releases the claim. Returns the refund's new status, or empty if a newer claim has replaced ours. */
     private Optional<RefundStatus> writeResult(Fence fence, Verdict verdict) {
         WriteResult written = switch (verdict) {
             case COMPLETE -> database.complete(fence);
@@ -103,11 +106,12 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             case SUPERSEDED -> WriteResult.SUPERSEDED;
         };
         if (written.newVerdict() != null) {
-            // The evidence has changed since the call, for example by a webhook, so nothing was written.
+            // Nothing was written, because new information such as a webhook arrived after the call. Run the step that
+            // applies now.
             return writeResult(fence, written.newVerdict());
         }
-        if (written.result() == WriteResult.Result.SUPERSEDED) {
-            // Claim again at once, to learn what has become of the refund.
+        if (written.result() == WriteResult.Status.SUPERSEDED) {
+            // Claim again immediately, to read the refund's current state.
             wake();
         }
         return Optional.ofNullable(written.refund());
@@ -130,7 +134,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private void continueAsNewIfHistoryIsLong(RefundKey key, RefundStatus refund) {
         if (Workflow.getInfo().isContinueAsNewSuggested()) {
             Workflow.await(Workflow::isEveryHandlerFinished);
-            // A new run would not know of the cancellation.
+            // A new run would lose the pending cancellation request.
             if (!cancellation.isRequested()) {
                 Workflow.continueAsNew(StoredRefundInput.of(key, refund.amount(), refund.paymentId()));
             }

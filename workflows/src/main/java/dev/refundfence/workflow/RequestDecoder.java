@@ -26,10 +26,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a caller's request, and fails its run or update with a message that names the field and the fix. With any other exception, Temporal
- * would retry the workflow task forever, and the run would block its operation key.
+ * Parses a caller's request. Invalid input fails the run or update with an {@code ApplicationFailure} that says which field is wrong and
+ * how to fix it. Any other exception would make Temporal retry the workflow task forever, and the stuck run would block later requests with
+ * the same operation key.
  *
- * <p>No message quotes a value, because values may be personal data.
+ * <p>Error messages never include a field's value, because values may be personal data.
  */
 final class RequestDecoder {
     private static final String JSON_ENCODING = "json/plain";
@@ -48,8 +49,8 @@ final class RequestDecoder {
                 .toStringUtf8();
         if (!encoding.equals(JSON_ENCODING) && !encoding.equals("binary/null")) {
             throw invalid(
-                    "input: its encoding is '" + OperatorText.oneLine(encoding) + "', and must be " + JSON_ENCODING
-                            + ". If your Temporal client has a payload codec, start this workflow with a client that has none");
+                    "input: the encoding is '" + OperatorText.oneLine(encoding) + "', but must be " + JSON_ENCODING
+                            + ". If your Temporal client has a payload codec, start this workflow from a client without a codec");
         }
         try {
             RefundRequest request = STRICT.readValue(payload.getData().toByteArray(), RefundRequest.class);
@@ -69,18 +70,18 @@ final class RequestDecoder {
                             ? "input: " + EXPECTED_INPUT
                             : field(wrongType) + ": expected " + describe(wrongType.getTargetType()));
         } catch (JsonMappingException wrongValue) {
-            throw invalid(field(wrongValue) + ": malformed, out of range or given twice");
+            throw invalid(field(wrongValue) + ": malformed, out of range or duplicated");
         } catch (IOException notJson) {
-            throw invalid("input: not valid JSON, or a field is given twice; " + EXPECTED_INPUT);
+            throw invalid("input: not valid JSON, or a field is duplicated; " + EXPECTED_INPUT);
         }
     }
 
-    /** Such as {@code payment.earlierRefunds.0.amountMinor}. */
+    /** Returns the path of the invalid field, such as {@code payment.earlierRefunds.0.amountMinor}. */
     private static String field(JsonMappingException error) {
         String path = "input";
         for (JsonMappingException.Reference step : error.getPath()) {
             String name = step.getFieldName() == null ? String.valueOf(step.getIndex()) : step.getFieldName();
-            // Callers choose the names in metadata, so a name can be personal data too.
+            // Callers choose their own metadata keys, so a key can be personal data too.
             path = ProviderFields.pathOf(path, name);
         }
         return OperatorText.oneLine(path.replaceFirst("^input\\.", ""));

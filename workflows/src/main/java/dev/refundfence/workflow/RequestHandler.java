@@ -15,25 +15,29 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the requests that reach a run: its input, and those of the update {@code accept}. */
+/** Stores the refund requests that a run receives, either as its input or through the {@code accept} update. */
 final class RequestHandler {
-    // An update-with-start delivers one request twice, as the input and as the update. Both share one activity.
+    // Update-with-start delivers the same request twice, as the input and as the update. Both share one activity call.
     private final Map<RefundRequest, Promise<IntakeResult>> inProgress = new HashMap<>();
     private @Nullable AcceptResult rejection;
 
-    /** Stores the run's input, unless that only names a stored refund. Throws one of {@link RunFailures} if the request is rejected. */
+    /**
+     * Stores the run's input as a refund, unless the input is only the key of an existing refund. Throws a failure from {@link RunFailures}
+     * if the request is rejected.
+     */
     RefundKey acceptInput(RefundRequest input) {
         try {
             return acceptOrThrow(input);
         } catch (ApplicationFailure rejected) {
-            // An update that came with the input gets its response first.
+            // Let an update that arrived with the input return its result before the run fails.
             Workflow.await(Workflow::isEveryHandlerFinished);
             throw rejected;
         }
     }
 
     private RefundKey acceptOrThrow(RefundRequest input) {
-        // A malformed key is null here. The activity rejects it, as it does every other malformed field.
+        // The key is null if it is malformed. The activity then rejects the request, as it does for any other malformed
+        // field.
         RefundKey key = RefundRequestValidator.keyIfValid(input);
         if (key != null) {
             RunFailures.requireValidStart(key);
@@ -41,16 +45,16 @@ final class RequestHandler {
                 return key;
             }
         }
-        IntakeResult answer = accept(input);
-        AcceptResult result = ClientResults.toAcceptResult(answer);
-        if (!ClientResults.isStored(answer)) {
+        IntakeResult intake = accept(input);
+        AcceptResult result = ClientResults.toAcceptResult(intake);
+        if (!ClientResults.isStored(intake)) {
             throw RunFailures.rejection(requireNonNull(result.code()), requireNonNull(result.message()));
         }
-        rejection = answer instanceof IntakeResult.Rejected ? result : null;
+        rejection = intake instanceof IntakeResult.Rejected ? result : null;
         return requireNonNull(key);
     }
 
-    /** Stores the update's request. A rejection is part of the result, and does not affect the run. */
+    /** Stores the update's request. A rejection is returned in the result, and does not fail the run. */
     AcceptResult acceptUpdate(RefundRequest request) {
         RefundKey key = RefundRequestValidator.keyIfValid(request);
         if (key != null) {
@@ -59,19 +63,22 @@ final class RequestHandler {
         return ClientResults.toAcceptResult(accept(request));
     }
 
-    /** Why the input was stored as a failed refund, for example because it exceeds what is left; otherwise null. */
+    /**
+     * Returns the rejection if the input was stored as a failed refund, for example because it exceeds the refundable balance. Otherwise
+     * null.
+     */
     @Nullable
     AcceptResult rejection() {
         return rejection;
     }
 
     private IntakeResult accept(RefundRequest request) {
-        Promise<IntakeResult> answer =
+        Promise<IntakeResult> result =
                 inProgress.computeIfAbsent(request, first -> Async.function(ActivityStubs.acceptStep()::accept, first));
         try {
-            return answer.get();
+            return result.get();
         } finally {
-            inProgress.remove(request, answer);
+            inProgress.remove(request, result);
         }
     }
 }

@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Temporal's UI and the query {@code status} show of a run (docs/how-to/temporal-ui.md). The UI's first screen has the input, the
- * result and the timeline, so the summaries of activities and timers say what was sent and what happens next.
+ * Maintains what Temporal's UI and the {@code status} query show for a run (docs/how-to/temporal-ui.md). The UI's first screen shows only
+ * the input, the result and the timeline. The summaries of activities and timers therefore say what was sent and what happens next.
  */
 final class RunDisplay {
     private RefundView status = RefundView.NOT_READ_YET;
@@ -30,10 +30,13 @@ final class RunDisplay {
         return status;
     }
 
-    /** Returns the summary of the provider call, such as {@code 12.50 EUR of order-1001 at stripe, attempt 1}. */
+    /**
+     * Shows that a provider call is in progress. Returns the activity's summary, such as
+     * {@code 12.50 EUR for order-1001 at stripe, attempt 1}.
+     */
     String showCall(RefundStatus claimed) {
         boolean isSend = claimed.nextAction() == NextAction.SEND;
-        String summary = "%s of %s at %s, attempt %s"
+        String summary = "%s for %s at %s, attempt %s"
                 .formatted(claimed.amount(), claimed.paymentId(), claimed.provider(), claimed.attempt());
         status = ClientResults.toView(claimed);
         lastCallOutcome = null;
@@ -41,24 +44,28 @@ final class RunDisplay {
         return isSend ? summary + " (reconciled if there is no response)" : summary;
     }
 
-    /** Keeps the call's outcome for a review, whose reason does not include what the provider said. */
-    void noteOutcome(CallReport report) {
+    /**
+     * Remembers the call's outcome. It is shown if the refund needs review, because the review reason does not include the provider's
+     * response.
+     */
+    void rememberOutcome(CallReport report) {
         lastCallOutcome = report.outcome();
     }
 
-    /** Returns the summary of the timer, which says what happens next. */
+    /** Shows that the refund is waiting. Returns the timer's summary, which says what happens next. */
     String showWait(RefundKey key, RefundStatus refund, @Nullable String deskUrl, boolean cancelPending) {
-        String next = OperatorText.oneLine((cancelPending ? "Not cancelled yet, but tried again before any send. " : "")
-                + describeWait(refund, deskUrl));
+        String next = OperatorText.oneLine(
+                (cancelPending ? "Cancellation is pending, and will be retried before any send. " : "")
+                        + describeWait(refund, deskUrl));
         status = ClientResults.toView(refund);
-        Workflow.setCurrentDetails(next + "\n\n[Open this refund at the desk](" + deskUrl + ")");
+        Workflow.setCurrentDetails(next + "\n\n[Open this refund in the desk](" + deskUrl + ")");
         upsertSearchAttributes(key, refund);
         return next;
     }
 
     void showClosed(RefundKey key, RefundStatus refund) {
         status = ClientResults.toView(refund);
-        Workflow.setCurrentDetails("The refund has ended: " + refund.state().word());
+        Workflow.setCurrentDetails("The refund is finished: " + refund.state().word());
         upsertSearchAttributes(key, refund);
     }
 
@@ -70,7 +77,7 @@ final class RunDisplay {
             return "Needs review (" + refund.reason() + "). " + lastCall + "Decide at " + deskUrl;
         }
         if (RefundStatus.QUEUE.equals(refund.waitsFor())) {
-            return "Queued: " + action + " when the rate limit for " + refund.provider() + " has room";
+            return "Queued: will " + action + " when the rate limit for " + refund.provider() + " allows";
         }
         if (dueIn == null) {
             return "Waiting to " + action + " (" + Objects.toString(refund.reason(), refund.waitsFor()) + ")";

@@ -9,17 +9,17 @@ import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
 import java.time.Duration;
 
-/** The failures of a run that has no refund to process. Each has an error code as its type, and is not retried. */
+/** Creates the failures for a run that has no refund to process. Each failure is non-retryable, and its type is an error code. */
 final class RunFailures {
 
     // Temporal's test server reports "no timeout" as ten years.
-    private static final Duration SHORTEST_TIMEOUT = Duration.ofDays(365);
+    private static final Duration MIN_TIMEOUT = Duration.ofDays(365);
 
     private RunFailures() {}
 
     /**
-     * Fails a run that has a timeout or the wrong id. For example, a run with the id {@code my-refund} would never hear that its refund was
-     * approved, because the dispatcher signals only {@code refund/shop/RMA-5}.
+     * Fails the run if it has a timeout or the wrong workflow ID. For example, a run with the ID {@code my-refund} would never be woken
+     * when its refund is approved, because the dispatcher signals only {@code refund/shop/RMA-5}.
      */
     static void requireValidStart(RefundKey key) {
         requireValidUpdate(key);
@@ -28,7 +28,7 @@ final class RunFailures {
         }
     }
 
-    /** Like {@link #requireValidStart}, but ignores the case of the id. {@link WorkflowIds#forRefund} says why. */
+    /** Like {@link #requireValidStart}, but compares the workflow ID case-insensitively. {@link WorkflowIds#forRefund} explains why. */
     static void requireValidUpdate(RefundKey key) {
         WorkflowInfo run = Workflow.getInfo();
         if (!run.getWorkflowId().equalsIgnoreCase(WorkflowIds.forRefund(key))) {
@@ -37,20 +37,23 @@ final class RunFailures {
         if (isTooShort(run.getWorkflowExecutionTimeout()) || isTooShort(run.getWorkflowRunTimeout())) {
             throw rejection(
                     "workflow_timeout_invalid",
-                    "workflow timeout: set none, because a refund can take weeks and would be paid after its run has timed out");
+                    "workflow timeout: do not set a timeout. A refund can take weeks, and would still be paid after its workflow timed out");
         }
     }
 
     private static boolean isTooShort(Duration timeout) {
-        return !timeout.isZero() && timeout.compareTo(SHORTEST_TIMEOUT) < 0;
+        return !timeout.isZero() && timeout.compareTo(MIN_TIMEOUT) < 0;
     }
 
     private static ApplicationFailure wrongId(RefundKey key) {
-        return rejection("workflow_id_invalid", "workflow id: this refund needs the id " + WorkflowIds.forRefund(key));
+        return rejection("workflow_id_invalid", "workflow ID: must be " + WorkflowIds.forRefund(key));
     }
 
     static ApplicationFailure rejection(String code, String message) {
-        return failure(code, message + ". This request stored no refund; an earlier one with its key is not affected.");
+        return failure(
+                code,
+                message
+                        + ". This request did not create a refund. Any earlier refund with the same key is not affected.");
     }
 
     static RefundStatus requireFound(RefundKey key, ClaimResult claim) {
@@ -62,8 +65,8 @@ final class RunFailures {
                 "not_found",
                 "operationKey: the database has no refund " + key
                         + ". A new request needs paymentId, amountMinor and currency."
-                        + " If this key was accepted earlier, a database restore has lost it, and it may have been paid or cancelled."
-                        + " Check that, and repeat the request with the same key only if it is still owed.");
+                        + " If a refund with this key was accepted earlier, it was lost in a database restore, and it may have been paid or cancelled."
+                        + " Check what happened, and repeat the request with the same key only if the customer is still owed the money.");
     }
 
     private static ApplicationFailure failure(String code, String message) {

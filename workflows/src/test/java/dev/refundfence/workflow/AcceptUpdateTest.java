@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The optional update {@code accept}. */
+/** Tests the optional {@code accept} update. */
 @OnBothServers
 class AcceptUpdateTest {
     private final FakeActivities activities = new FakeActivities();
@@ -26,7 +26,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void responds_before_the_refund_ends() throws IOException {
+    void update_returns_before_refund_finishes() throws IOException {
         activities.store(Statuses.queued());
 
         assertThat(refund.startWithUpdate(refund.request))
@@ -41,58 +41,58 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void responds_during_a_send() {
+    void update_returns_while_send_is_in_progress() {
         var response = new CompletableFuture<AcceptResult>();
         activities.during("send", () -> response.complete(update(refund.request)));
         refund.start();
 
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
-        assertThat(response.join().answer()).isEqualTo("already_accepted");
+        assertThat(response.join().status()).isEqualTo("already_accepted");
     }
 
     @Test
     void reports_a_rejection_before_the_run_fails() {
         AcceptResult result = refund.startWithUpdate(RefundRequest.of("shop", refund.key, "pay-1", 1250, "euro"));
 
-        assertThat(result.answer()).isEqualTo("rejected");
+        assertThat(result.status()).isEqualTo("rejected");
         assertThat(result.message()).startsWith("currency");
         assertThat(refund.awaitFailure().getType()).isEqualTo(result.code()).isEqualTo("body_invalid");
     }
 
     @Test
-    void conflict_leaves_the_run_alone() {
+    void conflicting_update_does_not_affect_refund() {
         startQueued();
-        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: it already names a refund"));
+        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
 
         AcceptResult result = update(RefundRequest.of("shop", refund.key, "pay-1", 999, "EUR"));
 
         assertThat(result.code()).isEqualTo("operation_key_conflict");
-        assertRunStillPays();
+        assertRefundStillSucceeds();
     }
 
     @Test
-    void invalid_update_leaves_the_run_alone() {
+    void invalid_update_does_not_affect_refund() {
         startQueued();
 
         assertThatThrownBy(() -> update(Map.of("amount", 5))).cause().hasMessageContaining("amount: unknown field");
         assertThatThrownBy(() -> update(RefundRequest.of("shop", "other", "pay-1", 5, "EUR")))
                 .cause()
-                .hasMessageContaining("needs the id refund/shop/other");
+                .hasMessageContaining("workflow ID: must be refund/shop/other");
 
         assertThat(activities.calls).containsOnlyOnce("accept");
-        assertRunStillPays();
+        assertRefundStillSucceeds();
     }
 
     /** Temporal on MySQL may deliver a request for {@code RMA-5} to the run of {@code rma-5}. */
     @Test
-    void key_in_another_case_is_a_separate_refund() {
+    void keys_differing_in_case_are_separate_refunds() {
         startQueued();
         String upperCase = refund.key.toUpperCase(Locale.ROOT);
 
         update(RefundRequest.of("shop", upperCase, "pay-1", 5, "EUR"));
 
         assertThat(activities.requests).extracting(RefundRequest::operationKey).containsExactly(refund.key, upperCase);
-        assertRunStillPays();
+        assertRefundStillSucceeds();
     }
 
     private void startQueued() {
@@ -105,7 +105,7 @@ class AcceptUpdateTest {
         return refund.newestRun().update("accept", AcceptResult.class, request);
     }
 
-    private void assertRunStillPays() {
+    private void assertRefundStillSucceeds() {
         activities.store(Statuses.due(NextAction.SEND));
         refund.wake();
         RefundResult result = refund.awaitResult();

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A bad start fails its run at once, and says how to fix it. {@link RequestDecoderTest} has all the messages for malformed input. */
+/**
+ * An invalid start fails its run immediately, with a message that says how to fix it. {@link RequestDecoderTest} covers the messages for
+ * malformed input.
+ */
 @OnBothServers
 class BadInputTest {
     private final FakeActivities activities = new FakeActivities();
@@ -28,7 +31,7 @@ class BadInputTest {
     }
 
     @Test
-    void undecodable_input_does_not_block_its_key() {
+    void key_is_reusable_after_undecodable_input() {
         refund.start(refund.options(), new byte[] {1, 2, 3});
 
         assertFails("body_invalid", "payload codec");
@@ -53,7 +56,7 @@ class BadInputTest {
     }
 
     @Test
-    void names_fields_as_the_input_does() throws IOException {
+    void error_uses_camel_case_field_names() throws IOException {
         refund.start(
                 refund.options(),
                 Map.of("caller", "shop", "operationKey", refund.key, "paymentId", "pay-1", "currency", "EUR"));
@@ -86,38 +89,39 @@ class BadInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"my-refund/", "refund/other-shop/", "Refund/shop/"})
-    void rejects_another_workflow_id(String prefix) {
+    void rejects_wrong_workflow_id(String prefix) {
         refund.start(refund.options().setWorkflowId(prefix + refund.key), refund.request);
 
-        assertFails("workflow_id_invalid", "needs the id " + refund.workflowId);
+        assertFails("workflow_id_invalid", "workflow ID: must be " + refund.workflowId);
     }
 
     @Test
     void rejects_a_workflow_timeout() {
         refund.start(refund.options().setWorkflowRunTimeout(Duration.ofDays(30)), refund.request);
 
-        assertFails("workflow_timeout_invalid", "set none");
+        assertFails("workflow_timeout_invalid", "do not set a timeout");
     }
 
     @Test
-    void conflict_fails_the_run() {
-        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: it already names a refund"));
+    void reused_operation_key_fails_the_workflow() {
+        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
         refund.start();
 
-        assertFails("operation_key_conflict", "operationKey: it already names a refund");
+        assertFails("operation_key_conflict", "operationKey: already used for another refund");
     }
 
     @Test
-    void stored_rejection_is_a_failed_refund() {
+    void amount_above_balance_returns_failed_refund() {
         activities.returnOnce(
                 "accept",
-                new IntakeResult.Rejected(RejectionCode.EXCEEDS_REFUNDABLE, "amount_minor: only 5.00 EUR are left"));
+                new IntakeResult.Rejected(
+                        RejectionCode.EXCEEDS_REFUNDABLE, "amount_minor: only 5.00 EUR is refundable"));
         activities.store(Statuses.closed(RefundState.FAILED, "exceeds_refundable"));
         refund.start();
 
         assertThat(refund.awaitResult())
                 .extracting(RefundResult::state, RefundResult::code, RefundResult::message)
-                .containsExactly("failed", "exceeds_refundable", "amountMinor: only 5.00 EUR are left");
+                .containsExactly("failed", "exceeds_refundable", "amountMinor: only 5.00 EUR is refundable");
     }
 
     private void assertFails(String code, String message) {

@@ -19,7 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Temporal's "Request Cancellation". A run ends as Canceled only if its refund is cancelled. */
+/** Tests Temporal's "Request Cancellation". A run closes as Canceled only if its refund was cancelled. */
 @OnBothServers
 class CancelTest {
     private final FakeActivities activities = new FakeActivities();
@@ -91,7 +91,7 @@ class CancelTest {
     }
 
     @Test
-    void cancel_during_the_last_write_is_too_late() {
+    void cancel_during_complete_activity_is_too_late() {
         activities.during("complete", refund::cancel);
         refund.start();
 
@@ -104,7 +104,7 @@ class CancelTest {
     void cancel_after_the_send_is_too_late() throws IOException {
         RefundStatus pending = Statuses.ready(NextAction.RECONCILE, Duration.ofHours(1));
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "pending as re_1"));
-        activities.returnOnce("reschedule", new WriteResult(WriteResult.Result.APPLIED, pending, "reconcile", null));
+        activities.returnOnce("reschedule", new WriteResult(WriteResult.Status.APPLIED, pending, "reconcile", null));
         activities.returnOnce("cancel", CancelResult.TOO_LATE);
         refund.start();
         refund.awaitSleep();
@@ -119,9 +119,9 @@ class CancelTest {
     }
 
     @Test
-    void undecided_cancel_prevents_the_send() {
+    void pending_cancel_prevents_the_send() {
         cancelInRecoveryMode();
-        // Recovery ends between the next cancel and the claim after it.
+        // Recovery mode ends after the next cancel attempt, but before the claim that follows it.
         activities.during("claim", () -> {
             activities.recoveryMode = false;
             activities.store(Statuses.due(NextAction.SEND));
@@ -133,7 +133,7 @@ class CancelTest {
     }
 
     @Test
-    void undecided_cancel_of_a_paid_refund_is_too_late() {
+    void pending_cancel_is_too_late_for_paid_refund() {
         cancelInRecoveryMode();
 
         activities.store(Statuses.succeeded(Statuses.AMOUNT));
@@ -144,10 +144,10 @@ class CancelTest {
     }
 
     @Test
-    void undecided_cancel_prevents_continue_as_new() {
+    void pending_cancel_prevents_continue_as_new() {
         cancelInRecoveryMode();
         refund.makeHistoryLong();
-        // A query returns once the run has handled the signals before it.
+        // A query returns only after the run has handled all earlier signals.
         refund.newestRun().query("status", RefundView.class);
 
         activities.recoveryMode = false;

@@ -22,7 +22,7 @@ class ClientResultsTest {
 
     @ParameterizedTest
     @CsvSource({"1200, EUR, , 12.00 EUR", "1400, USD, USD, 14.00 USD"})
-    void reports_a_payout_that_differs(long minor, String currency, String movedCurrency, String text) {
+    void reports_paid_amount_that_differs_from_request(long minor, String currency, String movedCurrency, String text) {
         RefundResult result = ClientResults.toResult(KEY, Statuses.succeeded(new Money(minor, currency)), null, null);
 
         assertThat(result.amountMinor()).isEqualTo(1250);
@@ -34,8 +34,8 @@ class ClientResultsTest {
     @ParameterizedTest
     @CsvSource({
         "FAILED, card_closed, 12.50 EUR was not refunded",
-        "RETURNED, account_closed, 12.50 EUR came back",
-        "PAID_ANOTHER_WAY, dispute_lost, do not request these 12.50 EUR again"
+        "RETURNED, account_closed, 12.50 EUR was returned",
+        "PAID_ANOTHER_WAY, dispute_lost, do not request this refund of 12.50 EUR again"
     })
     void explains_an_unpaid_refund(RefundState state, String code, String message) {
         RefundResult result = ClientResults.toResult(KEY, Statuses.closed(state, code), null, null);
@@ -46,7 +46,7 @@ class ClientResultsTest {
     }
 
     @Test
-    void workers_and_clients_ignore_fields_of_newer_versions() {
+    void workers_and_clients_ignore_unknown_json_fields() {
         Payload newer = RefundDataConverter.create()
                 .toPayload(Map.of("state", "succeeded", "verdict", "COMPLETE", "added", 1))
                 .orElseThrow();

@@ -31,7 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The activities of one test's refund, over a row in memory. By default the refund is due, and its send succeeds. A test changes that with
+ * Fake activities that keep one refund in memory. By default the refund is due, and its send succeeds. A test changes that behavior with
  * {@link #store}, {@link #returnOnce} and {@link #during}.
  */
 final class FakeActivities implements RefundActivities {
@@ -55,7 +55,7 @@ final class FakeActivities implements RefundActivities {
     private volatile RefundStatus row = Statuses.due(NextAction.SEND);
     private volatile boolean sent;
 
-    /** The activities to register with a worker. They pass each call to the fake of the workflow's operation key. */
+    /** Returns the activities to register with a worker. They route each call to the fake for the workflow's operation key. */
     static RefundActivities router() {
         InvocationHandler route = (proxy, method, arguments) -> {
             String workflowId = Activity.getExecutionContext().getInfo().getWorkflowId();
@@ -67,11 +67,11 @@ final class FakeActivities implements RefundActivities {
                 RefundActivities.class.getClassLoader(), new Class<?>[] {RefundActivities.class}, route);
     }
 
-    void serve(String operationKey) {
+    void registerFor(String operationKey) {
         BY_OPERATION_KEY.put(operationKey, this);
     }
 
-    /** Changes the refund without telling the workflow. */
+    /** Changes the stored refund without signaling the workflow. */
     void store(RefundStatus status) {
         row = status;
     }
@@ -86,7 +86,7 @@ final class FakeActivities implements RefundActivities {
         actions.put(activity, action);
     }
 
-    /** A failure whose retry waits on a durable timer, so that the run sees what has arrived meanwhile. */
+    /** Returns a failure that is retried after a durable timer. The run handles pending signals and cancellations during that delay. */
     static ApplicationFailure databaseOutage() {
         return ApplicationFailure.newFailureWithCauseAndDelay(
                 "no connection", "DatabaseUnavailable", null, Duration.ofMillis(600));
@@ -94,7 +94,7 @@ final class FakeActivities implements RefundActivities {
 
     static ClaimResult notClaimed(RefundStatus status) {
         return new ClaimResult(
-                status.state().isClosed() ? ClaimResult.Result.CLOSED : ClaimResult.Result.NOT_DUE,
+                status.state().isClosed() ? ClaimResult.Status.CLOSED : ClaimResult.Status.NOT_DUE,
                 status,
                 null,
                 null,
@@ -152,7 +152,7 @@ final class FakeActivities implements RefundActivities {
         }
         RefundStatus claimed = Statuses.running(row.nextAction(), endedClaims.get() + 1, lease);
         return new ClaimResult(
-                ClaimResult.Result.CLAIMED,
+                ClaimResult.Status.CLAIMED,
                 claimed,
                 new Fence(claimed.jobId(), claimed.attempt(), claimId),
                 new Permits("ledger", 1),
@@ -202,6 +202,6 @@ final class FakeActivities implements RefundActivities {
         row = status;
         endedClaims.incrementAndGet();
         return new WriteResult(
-                WriteResult.Result.APPLIED, status, status.state().word(), null);
+                WriteResult.Status.APPLIED, status, status.state().word(), null);
     }
 }

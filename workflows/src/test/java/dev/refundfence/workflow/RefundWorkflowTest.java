@@ -60,7 +60,7 @@ class RefundWorkflowTest {
 
     @ParameterizedTest
     @CsvSource({"FAIL, fail, failed", "PAID_ANOTHER_WAY, closeAsPaidAnotherWay, paid_another_way"})
-    void verdict_picks_the_closing_activity(Verdict verdict, String activity, String state) throws IOException {
+    void send_result_selects_the_next_activity(Verdict verdict, String activity, String state) throws IOException {
         activities.returnOnce("send", new CallReport(verdict, "not paid"));
         refund.start();
 
@@ -84,7 +84,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void review_waits_for_a_signal() throws IOException {
+    void refund_in_review_waits_for_signal() throws IOException {
         activities.returnOnce("send", new CallReport(Verdict.MANUAL_REVIEW, "the amount differs"));
         refund.start();
         refund.awaitSleep();
@@ -100,7 +100,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void follows_a_changed_verdict() throws IOException {
+    void completes_if_success_is_reported_after_decline() throws IOException {
         activities.returnOnce("send", new CallReport(Verdict.FAIL, "declined"));
         activities.returnOnce("fail", WriteResult.verdictChanged(Verdict.COMPLETE));
         refund.start();
@@ -112,9 +112,9 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void superseded_send_writes_nothing() throws IOException {
+    void send_with_superseded_claim_writes_nothing() throws IOException {
         activities.during("send", () -> activities.store(Statuses.succeeded(Statuses.AMOUNT)));
-        activities.returnOnce("send", new CallReport(Verdict.SUPERSEDED, "nothing: the claim was superseded"));
+        activities.returnOnce("send", new CallReport(Verdict.SUPERSEDED, "no change: the claim was superseded"));
         refund.start();
 
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
@@ -124,7 +124,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void superseded_write_claims_again() {
+    void claims_again_after_claim_is_superseded() {
         activities.during("complete", () -> activities.store(Statuses.closed(RefundState.RETURNED)));
         activities.returnOnce("complete", WriteResult.SUPERSEDED);
         refund.start();
@@ -135,7 +135,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void failed_send_is_not_retried() {
+    void crashed_send_is_looked_up_not_retried() {
         activities.during("send", () -> {
             throw new IllegalStateException("a bug");
         });
@@ -145,7 +145,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void send_times_out_with_its_lease() throws IOException {
+    void send_times_out_when_lease_expires() throws IOException {
         var response = new CompletableFuture<Void>();
         activities.lease = Duration.ofSeconds(2);
         activities.during("send", () -> {
@@ -189,7 +189,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void run_for_a_stored_refund_requests_nothing() {
+    void run_for_existing_refund_skips_accept() {
         refund.start(refund.options(), new StoredRefundInput("shop", refund.key, "started by the dispatcher"));
 
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");

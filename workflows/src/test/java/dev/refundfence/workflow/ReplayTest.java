@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 /**
- * A refund can wait for weeks, so new code must replay the histories of older code. CONTRIBUTING.md says how to record them again.
+ * A refund can wait for weeks, so new code must be able to replay histories recorded by older code. CONTRIBUTING.md explains how to record
+ * them again.
  */
 class ReplayTest {
     static final Path HISTORIES = Folders.home().resolve("workflows/src/test/resources/histories");
@@ -61,11 +62,11 @@ class ReplayTest {
     }
 
     /**
-     * The SDK warns of a cancelled timer that nobody has read when it evicts an unfinished run. This history has such a timer, and its replay
-     * ends with such an eviction.
+     * When the SDK evicts an unfinished run, it logs a warning for each cancelled timer whose failure was never handled. This history
+     * contains a cancelled timer, and its replay ends with an eviction.
      */
     @Test
-    void finished_wait_logs_no_warning() throws Exception {
+    void cancelled_timer_logs_no_warning() throws Exception {
         var log = new ListAppender<ILoggingEvent>();
         var sdk = (Logger) LoggerFactory.getLogger("io.temporal.internal.sync");
         log.start();

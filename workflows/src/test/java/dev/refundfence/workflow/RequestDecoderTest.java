@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestDecoderTest {
 
     @Test
-    void reads_what_the_default_converter_writes() {
+    void decodes_output_of_default_converter() {
         var earlier = new EarlierRefund(500, Instant.parse("2026-05-28T20:26:40.123Z"), "re_0", "old-1", true);
         var payment = new PaymentRequest("stripe", "acct", "pi_1", "acct_7", 9000L, "EUR", List.of(earlier));
         var request = new RefundRequest(
@@ -59,8 +59,8 @@ class RequestDecoderTest {
             {"amount": 30}                          | amount: unknown field. The fields are all, amountMinor,
             {"amount_minor": 3000}                  | amount_minor: unknown field
             {"payment": {"id": "Miller"}}           | payment.id: unknown field. The fields are capturedMinor,
-            {"ann@Miller.example": 1}               | (a name that is not shown): unknown field
-            {"metadata": {"Ann Miller": 1}}         | metadata.(a name that is not shown): expected a string
+            {"ann@Miller.example": 1}               | (redacted): unknown field
+            {"metadata": {"Ann Miller": 1}}         | metadata.(redacted): expected a string
             {"amountMinor": 12.5}                   | amountMinor: expected a whole number
             {"amountMinor": 1e3}                    | amountMinor: expected a whole number
             {"amountMinor": "3000"}                 | amountMinor: expected a whole number
@@ -76,7 +76,7 @@ class RequestDecoderTest {
             {"payment": "Miller"}                   | payment: expected an object
             {"payment": {"earlierRefunds": {}}}     | payment.earlierRefunds: expected an array
             {"payment": {"earlierRefunds": [{"refundedAt": "Miller"}]}} | payment.earlierRefunds.0.refundedAt: expected a time
-            {"amountMinor": 1, "amountMinor": 2}    | input: not valid JSON, or a field is given twice
+            {"amountMinor": 1, "amountMinor": 2}    | input: not valid JSON, or a field is duplicated
             {"reason": Miller}                      | input: not valid JSON
             {"reason": "Miller"} {}                 | input: expected one JSON object
             ["Miller"]                              | input: expected one JSON object
@@ -84,7 +84,7 @@ class RequestDecoderTest {
             null                                    | input: expected one JSON object
             ``                                      | input: expected one JSON object
             """)
-    void names_the_field_and_the_fix(String json, String message) {
+    void error_shows_field_and_expected_format(String json, String message) {
         assertThat(rejection("json/plain", json.getBytes(UTF_8)))
                 .startsWith(message)
                 .doesNotContain("Miller");
@@ -111,13 +111,13 @@ class RequestDecoderTest {
 
     @ParameterizedTest
     @MethodSource("hugeInputs")
-    void rejects_huge_values_briefly(String json) {
+    void huge_input_gets_a_short_error(String json) {
         assertThat(rejection("json/plain", json.getBytes(UTF_8))).hasSizeLessThan(500);
     }
 
     /** Any other exception would fail the workflow task, which Temporal retries forever. */
     @Test
-    void damaged_bytes_are_decoded_or_rejected() {
+    void corrupt_input_throws_only_application_failure() {
         byte[] valid = """
                 {"caller":"shop","amountMinor":1500,"metadata":{"a":"b"},"providerFields":{"a":[1,true]},
                  "payment":{"earlierRefunds":[{"amountMinor":5,"refundedAt":"2026-05-28T20:26:40Z"}]}}""".getBytes(UTF_8);
@@ -137,7 +137,7 @@ class RequestDecoderTest {
     private static String rejection(String encoding, byte[] data) {
         var failure = assertThrows(ApplicationFailure.class, () -> RequestDecoder.decode(arguments(encoding, data)));
         assertThat(failure.getType()).isEqualTo("body_invalid");
-        // Jackson's exceptions quote the input.
+        // The failure must have no cause, because Jackson's exceptions quote the input.
         assertThat(failure).hasNoCause();
         return failure.getOriginalMessage();
     }

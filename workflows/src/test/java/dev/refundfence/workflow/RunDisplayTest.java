@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What Temporal's UI shows of a run. Only a real server keeps summaries. */
+/** Tests what Temporal's UI shows for a run. Needs a real server, because the in-memory server does not store summaries. */
 @Tag("service")
 @Timeout(90)
 class RunDisplayTest {
@@ -30,7 +30,7 @@ class RunDisplayTest {
     }
 
     @Test
-    void summaries_say_what_was_sent_and_what_is_next() {
+    void summaries_show_amount_and_next_step() {
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "unknown: the connection was cut"));
         refund.start();
         refund.awaitResult();
@@ -38,13 +38,13 @@ class RunDisplayTest {
         assertThat(refund.events(EVENT_TYPE_ACTIVITY_TASK_SCHEDULED))
                 .map(RunDisplayTest::summary)
                 .satisfiesExactly(
-                        send -> assertThat(send).contains("12.50 EUR of pay-1 at ledger, attempt 1"),
+                        send -> assertThat(send).contains("12.50 EUR for pay-1 at ledger, attempt 1"),
                         lookup -> assertThat(lookup).contains("attempt 2"));
         assertThat(summary(refund.awaitEvent(EVENT_TYPE_TIMER_STARTED))).startsWith("Next: reconcile at 20");
     }
 
     @Test
-    void review_is_searchable_and_links_to_the_desk() {
+    void refund_in_review_is_searchable_and_links_to_desk() {
         activities.store(Statuses.inReview());
         refund.start();
 

@@ -7,7 +7,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import java.time.Duration;
 
-/** States of a refund of 12.50 EUR, as the activities would report them. */
+/** Builds the statuses that the activities would report for a refund of 12.50 EUR. */
 final class Statuses {
     static final Money AMOUNT = new Money(1250, "EUR");
 

@@ -86,7 +86,7 @@ class TemporalRefundClientTest {
 
     @Test
     void reports_a_conflict() {
-        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: it already names a refund"));
+        activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
 
         assertThat(client.request(request)).isInstanceOf(Acceptance.Conflict.class);
     }
@@ -99,7 +99,7 @@ class TemporalRefundClientTest {
     }
 
     @Test
-    void one_of_many_identical_requests_is_the_first() throws Exception {
+    void concurrent_identical_requests_are_accepted_once() throws Exception {
         activities.store(Statuses.queued());
 
         assertThat(requestConcurrently(Collections.nCopies(50, request), 50))
@@ -108,11 +108,11 @@ class TemporalRefundClientTest {
     }
 
     @Test
-    void retries_requests_that_hit_a_closing_run() throws Exception {
+    void retries_request_when_workflow_is_closing() throws Exception {
         assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         activities.store(Statuses.succeeded(Statuses.AMOUNT));
         activities.requests.add(refund.request);
-        // Each has another amount, so each is a separate update, and each run ends as soon as it has responded.
+        // The amounts differ, so each request is a separate update. Each run completes as soon as its update returns.
         List<NewRefund> requests = IntStream.rangeClosed(1, 30)
                 .mapToObj(amount -> new NewRefund(refund.key, "pay-1", new Money(amount, "EUR")))
                 .toList();
@@ -165,12 +165,12 @@ class TemporalRefundClientTest {
             assertThatThrownBy(() -> impatient.request(request))
                     .isInstanceOf(NoResponseException.class)
                     .hasCauseInstanceOf(TimeoutException.class)
-                    .hasMessageContaining("no refund worker answered");
+                    .hasMessageContaining("no refund worker responded");
         }
     }
 
     @Test
-    void wrong_address_is_named() {
+    void error_includes_unreachable_address() {
         WorkflowServiceStubs nowhere = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget("127.0.0.1:1")
                 .build());

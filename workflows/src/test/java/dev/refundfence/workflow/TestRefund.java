@@ -29,7 +29,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.UUID;
 
-/** One test's refund, as a caller with Temporal's default data converter sees it. */
+/** Drives one refund workflow in a test, as a caller that uses Temporal's default data converter. */
 final class TestRefund {
     final String key = "rma-" + UUID.randomUUID();
     final String workflowId = WorkflowIds.forRefund("shop", key);
@@ -48,7 +48,7 @@ final class TestRefund {
                 connection,
                 WorkflowClientOptions.newBuilder().setIdentity("test").build());
         this.isOnRealServer = isOnRealServer;
-        activities.serve(key);
+        activities.registerFor(key);
     }
 
     WorkflowOptions.Builder options() {
@@ -68,7 +68,7 @@ final class TestRefund {
                 client.newUntypedWorkflowStub("RefundWorkflow", options.build()).start(arguments);
     }
 
-    /** Sends the update {@code accept} with a start, which joins the open run if there is one. */
+    /** Sends the {@code accept} update with update-with-start, which joins the open run if there is one. */
     AcceptResult startWithUpdate(Object input) {
         WorkflowOptions options = options()
                 .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
@@ -87,7 +87,7 @@ final class TestRefund {
     }
 
     void wake() {
-        // As the dispatcher does. A plain signal would fail if the run had just ended.
+        // Use signal-with-start, like the dispatcher. A plain signal would fail if the run had just completed.
         RefundStarts.wakeOrStart(client, validRequest());
     }
 
@@ -95,7 +95,7 @@ final class TestRefund {
         newestRun().cancel();
     }
 
-    /** Temporal suggests continue-as-new from a history of 4 MiB on. */
+    /** Grows the history beyond 4 MiB, the size at which Temporal suggests continue-as-new. */
     void makeHistoryLong() {
         for (int i = 0; i < 3; i++) {
             newestRun().signal("wake", "x".repeat(1_500_000));

@@ -14,7 +14,7 @@ import io.temporal.worker.WorkerFactory;
 
 /** A Temporal server with a refund worker. Each starts when it is first used, and is shared by all tests. */
 enum TestServer {
-    /** temporal-testing's server. Its time does not skip here, because a timer that fires early would hide a lost signal. */
+    /** The in-memory server from temporal-testing. Time skipping is off, because a timer that fired early would hide a lost signal. */
     IN_MEMORY,
     REAL;
 

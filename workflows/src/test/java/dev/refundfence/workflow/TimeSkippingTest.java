@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Long waits, on a server of temporal-testing whose clock the test moves. */
+/** Tests long waits by skipping time on the in-memory Temporal server. */
 @Timeout(90)
 class TimeSkippingTest {
     @AutoClose
@@ -31,11 +31,11 @@ class TimeSkippingTest {
     }
 
     @Test
-    void lost_refund_fails_its_run_after_a_day() {
+    void missing_refund_fails_workflow_after_a_day() {
         activities.store(Statuses.inReview());
         refund.start();
         refund.awaitSleep();
-        activities.returnOnce("claim", new ClaimResult(ClaimResult.Result.NOT_FOUND, null, null, null));
+        activities.returnOnce("claim", new ClaimResult(ClaimResult.Status.NOT_FOUND, null, null, null));
 
         temporal.sleep(Duration.ofHours(23));
         assertThat(activities.calls).containsExactly("accept", "claim");
@@ -47,7 +47,7 @@ class TimeSkippingTest {
     }
 
     @Test
-    void undecided_cancel_is_tried_again_without_a_signal() {
+    void pending_cancel_is_retried_without_signal() {
         activities.store(Statuses.inReview());
         activities.recoveryMode = true;
         refund.start();

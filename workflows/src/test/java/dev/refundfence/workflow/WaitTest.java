@@ -14,7 +14,7 @@ import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Timers, the signal {@code wake} and continue-as-new. A lost signal would leave these runs asleep for a day. */
+/** Tests timers, the {@code wake} signal and continue-as-new. A lost signal would leave these runs sleeping for a day. */
 @OnBothServers
 class WaitTest {
     private final FakeActivities activities = new FakeActivities();
@@ -73,11 +73,12 @@ class WaitTest {
     }
 
     @Test
-    void signal_before_the_end_is_not_lost() {
-        // The write reports a failure, but operators have reopened the refund by the time the run sees that.
+    void signal_just_before_completion_is_not_lost() {
+        // The activity reports a failed refund, but operators have reopened the refund before the run receives that
+        // result.
         activities.returnOnce("send", new CallReport(Verdict.FAIL, "declined"));
         activities.returnOnce(
-                "fail", new WriteResult(WriteResult.Result.APPLIED, Statuses.closed(RefundState.FAILED), "fail", null));
+                "fail", new WriteResult(WriteResult.Status.APPLIED, Statuses.closed(RefundState.FAILED), "fail", null));
         activities.during("send", refund::wake);
         refund.start();
 

@@ -11,40 +11,43 @@ public sealed interface Acceptance {
     record Accepted() implements Acceptance {}
 
     /**
-     * The same refund was accepted earlier, perhaps by a first try of this call whose response was lost. Or its key was cancelled before
-     * this request arrived. {@link RefundClient#status} shows what became of it.
+     * The same refund was accepted earlier, possibly by an attempt whose response was lost. Also returned if the key was cancelled before
+     * this request arrived. Call {@link RefundClient#status} for the refund's state.
      */
     record AlreadyAccepted() implements Acceptance {}
 
     /**
-     * The refund is not accepted yet, for example because the payment is not registered, its provider does not answer, or a daily limit on
-     * refunds is reached. Repeat the request later with the same key, and never with a new one.
+     * The refund cannot be accepted yet, for example because the payment is not registered, the provider is unavailable, or a daily limit
+     * has been reached. Retry later with the same key, never with a new key.
      *
      * @param code a stable error code, such as {@code payment_unknown} (docs/reference/errors.md)
-     * @param message says in English what is wrong and how to fix it
+     * @param message what is wrong and how to fix it, in English
      */
     record Deferred(String code, String message) implements Acceptance {}
 
     /**
-     * The request cannot be accepted as it is. If {@link RefundClient#status} shows the refund as failed, that is its
-     * outcome. Otherwise no refund was stored, so correct the request and send it under the same key. After the code {@code operation_key_cancelled},
-     * stop: the key was cancelled, and is never paid.
+     * The request was rejected. If {@link RefundClient#status} shows a failed refund, that outcome is final for this key. Otherwise no
+     * refund was stored, so correct the request and send it with the same key.
+     *
+     * <p>Do not retry after {@code operation_key_cancelled}, because a cancelled key is never paid.
      *
      * @param code a stable error code, such as {@code exceeds_refundable} (docs/reference/errors.md)
-     * @param message says in English what is wrong and how to fix it
-     * @param refundable what was left of the payment when the key was first rejected; null unless the code is {@code exceeds_refundable}
+     * @param message what is wrong and how to fix it, in English
+     * @param refundable the payment's refundable balance when the request was first rejected; null unless the code is
+     *     {@code exceeds_refundable}
      */
     record Rejected(String code, String message, @Nullable Money refundable) implements Acceptance {
 
-        /** A rejection that names no balance. */
+        /** Creates a rejection without a refundable balance. */
         public Rejected(String code, String message) {
             this(code, message, null);
         }
     }
 
     /**
-     * The key was already used for a refund of another payment or amount, or with other fields for the provider, which may have been paid. That is a bug in the caller. Nothing
-     * was stored. {@code message} names the stored refund and its state. A new key requests a second refund.
+     * The key was already used for a refund with a different payment, amount or provider fields, which indicates a bug in the caller.
+     * Nothing was stored, but the existing refund may have been paid. {@code message} describes that refund and its state. Using a new key
+     * would request a second refund.
      */
     record Conflict(String message) implements Acceptance {}
 
@@ -54,14 +57,14 @@ public sealed interface Acceptance {
     }
 
     /**
-     * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is safer: after {@link Rejected} a
-     * caller might request the money again under a new key.
+     * Maps an error code to a result. An unknown code maps to {@link Deferred}, which is the safe choice: after {@link Rejected}, a caller
+     * might request the refund again with a new key.
      */
     static Acceptance fromErrorCode(String code, String message) {
         return fromErrorCode(code, message, null);
     }
 
-    /** As above, with {@link Rejected#refundable}. */
+    /** Like {@link #fromErrorCode(String, String)}, with the value for {@link Rejected#refundable}. */
     static Acceptance fromErrorCode(String code, String message, @Nullable Money refundable) {
         if (code.equals("operation_key_conflict")) {
             return new Conflict(message);

@@ -2,15 +2,12 @@ package dev.refundfence.client;
 
 /** The result of cancelling a refund. */
 public enum Cancellation {
-    /**
-     * No money was or will be paid under this key. That includes a key whose request has not arrived yet: if it arrives, it is stored as
-     * cancelled.
-     */
+    /** No money was or will be paid for this key. If the refund request has not arrived yet, it is stored as cancelled when it arrives. */
     CANCELLED,
-    /** Too late: the payment provider may have taken the refund. */
+    /** It is too late to cancel, because the payment provider may have accepted the refund. */
     ALREADY_SENT,
-    /** The refund already has an outcome other than cancelled, such as succeeded or failed. */
+    /** The refund is already in a final state other than cancelled, such as succeeded or failed. */
     ALREADY_CLOSED,
-    /** The service is processing the refund right now, or it may be paid already. Nothing was changed; try again in a few seconds. */
+    /** Refund Fence is processing the refund, or the refund may already be paid. Nothing was changed. Try again in a few seconds. */
     IN_PROGRESS
 }

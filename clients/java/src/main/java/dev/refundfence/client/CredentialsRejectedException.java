@@ -1,16 +1,16 @@
 package dev.refundfence.client;
 
 /**
- * The service rejects this caller's signature, because the caller's name, secret or clock is wrong. Every call fails until that is fixed.
- * Then repeat the failed call with the same idempotency key.
+ * Refund Fence rejected the request's signature, because the caller's name, secret or clock is wrong. Every call fails until that is fixed.
+ * Afterward, retry the failed call with the same idempotency key.
  */
 public final class CredentialsRejectedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** {@code caller} is the caller's name, and {@code why} is the error that the service has returned. */
+    /** Creates the exception. {@code caller} is the caller's name, and {@code why} is the error that Refund Fence returned. */
     public CredentialsRejectedException(String caller, String why) {
-        super("the refund service rejects the signature of caller " + caller + " (" + why
-                + "). Its secret must be one of refunds.callers." + caller + ".secrets there");
+        super("Refund Fence rejected the signature of caller " + caller + " (" + why
+                + "). The secret must be listed in Refund Fence's setting refunds.callers." + caller + ".secrets");
     }
 }

@@ -29,9 +29,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RefundClient} over the signed HTTP API (docs/how-to/http-api.md). A call that gets no answer, or is asked to wait, is repeated
- * with the same idempotency key and a new signature until the timeout. Each request carries the thread's {@link TraceParent}. Thread-safe;
- * create one and share it.
+ * A {@link RefundClient} that uses the signed HTTP API (docs/how-to/http-api.md). After a network error, a server error or a rate limit, a
+ * call is retried until the timeout, with the same idempotency key and a new signature. Each request includes the thread's
+ * {@link TraceParent}. Thread-safe; create one client and share it.
  */
 public final class HttpRefundClient implements RefundClient {
 
@@ -54,18 +54,18 @@ public final class HttpRefundClient implements RefundClient {
     /**
      * Creates a client, without contacting the service.
      *
-     * @param address such as {@code https://refunds.example} or {@code https://tools.example/refunds}
+     * @param address the URL of Refund Fence, such as {@code https://refunds.example} or {@code https://tools.example/refunds}
      * @param caller the caller's name in the service's settings
      * @param secret one of {@code refunds.callers.<caller>.secrets}; it is never sent
-     * @param timeout for one call, retries included
-     * @param http for your own proxy or certificates
+     * @param timeout the time limit for one call, including retries
+     * @param http the HTTP client to use, for example with your own proxy or certificates
      * @throws IllegalArgumentException if the address, the caller's name or the secret is malformed
      */
     public HttpRefundClient(URI address, String caller, String secret, Duration timeout, HttpClient http) {
         // The address is checked strictly, because with a wrong path status() would report every refund as not found.
         if (!address.toString().matches("https?://[^/?#@]+(/[\\w.~-]+)*/?") || address.getHost() == null) {
             throw new IllegalArgumentException(
-                    "the address must be like https://host:port or https://host/path, without a user or a query");
+                    "the address must look like https://host:port or https://host/path, without a user or a query");
         }
         this.address = address;
         this.caller = new Caller(caller).value();
@@ -118,8 +118,9 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /**
-     * Waits within the one request, by {@code Prefer: wait}. It returns with the provider's first answer, even {@code pending}, and at once
-     * while sends are paused. The service cuts the wait to its {@code refunds.max-wait}. A part of a second counts as a whole one.
+     * Requests the refund and waits in the same HTTP request, using {@code Prefer: wait}. Returns after the provider's first response, even
+     * if that is {@code pending}. Returns immediately while sends are paused. The wait is rounded up to whole seconds, and capped by the
+     * server's {@code refunds.max-wait}.
      */
     @Override
     public RefundOutcome requestAndWait(NewRefund refund, Duration atMost) {
@@ -146,13 +147,13 @@ public final class HttpRefundClient implements RefundClient {
         body.put("bulk", refund.bulk());
         byte[] json = toJson(body);
         long endOfWait = System.nanoTime() + wait.toNanos();
-        // A retry asks only for the rest of the wait, so that the service answers before this client gives up.
+        // A retry requests only the remaining wait time, so that the server responds before this client times out.
         return call(
-                () -> preferringToWait(signedRequest("POST", REFUNDS_PATH, refund.key(), json), endOfWait),
+                () -> withPreferWait(signedRequest("POST", REFUNDS_PATH, refund.key(), json), endOfWait),
                 timeout.plus(wait));
     }
 
-    private static HttpRequest preferringToWait(HttpRequest request, long untilNanos) {
+    private static HttpRequest withPreferWait(HttpRequest request, long untilNanos) {
         long seconds = (long) Math.ceil((untilNanos - System.nanoTime()) / 1e9);
         return seconds <= 0
                 ? request
@@ -179,12 +180,12 @@ public final class HttpRefundClient implements RefundClient {
             return Optional.empty();
         }
         if (!response.isSuccessFor("operation_key", key)) {
-            throw response.toNoAnswerException();
+            throw response.toNoResponseException();
         }
         try {
             return Optional.of(Refund.fromJson(response.body()));
         } catch (IllegalArgumentException unreadable) {
-            throw new NoResponseException("the refund is unreadable: " + unreadable.getMessage(), unreadable);
+            throw new NoResponseException("could not parse the refund: " + unreadable.getMessage(), unreadable);
         }
     }
 
@@ -193,12 +194,12 @@ public final class HttpRefundClient implements RefundClient {
         String query = cursor == null ? "" : "?cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
         Response response = call("GET", "/v1/outcomes" + query, null, new byte[0]);
         if (response.status() != 200) {
-            throw response.toNoAnswerException();
+            throw response.toNoResponseException();
         }
         try {
             return OutcomePage.fromJson(response.body());
         } catch (IllegalArgumentException unreadable) {
-            throw new NoResponseException("the outcomes are unreadable: " + unreadable.getMessage(), unreadable);
+            throw new NoResponseException("could not parse the outcomes: " + unreadable.getMessage(), unreadable);
         }
     }
 
@@ -214,7 +215,7 @@ public final class HttpRefundClient implements RefundClient {
             case "already_closed" -> Cancellation.ALREADY_CLOSED;
             case "in_progress" -> Cancellation.IN_PROGRESS;
 
-            default -> throw response.toNoAnswerException();
+            default -> throw response.toNoResponseException();
         };
     }
 
@@ -223,8 +224,8 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /**
-     * Sends a request, and retries it until the timeout. Each try takes a new request from the supplier, because the
-     * service accepts a signature only once.
+     * Sends a request, and retries it until the timeout. Each attempt gets a new request from the supplier, because the server accepts a
+     * signature only once.
      */
     private Response call(Supplier<HttpRequest> request, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
@@ -240,7 +241,7 @@ public final class HttpRefundClient implements RefundClient {
                     if (!response.isRetryable()) {
                         return response;
                     }
-                    failure = response.toNoAnswerException();
+                    failure = response.toNoResponseException();
                     wait = Math.max(backoff, TimeUnit.SECONDS.toMillis(response.retryAfterSeconds()));
                 } catch (ExecutionException | TimeoutException e) {
                     failure = new NoResponseException(
@@ -277,8 +278,7 @@ public final class HttpRefundClient implements RefundClient {
         return request.build();
     }
 
-    // Waits on a future, because HttpRequest.timeout ends with the response's headers and would not cover a body that
-    // stalls.
+    // Wait on a future, because HttpRequest.timeout covers only the response headers, not a body that stalls.
     private Response sendOnce(HttpRequest request, long nanos)
             throws ExecutionException, TimeoutException, InterruptedException {
         CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
@@ -305,8 +305,8 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /**
-     * An HTTP response. It may come from a proxy, so a status alone proves nothing: only a JSON body with the service's
-     * fields counts as an answer.
+     * An HTTP response. It may come from a proxy, so the status code alone is not trusted. Only a JSON body with the expected fields counts
+     * as a response from Refund Fence.
      */
     private record Response(URI address, int status, String body, long retryAfterSeconds) {
 
@@ -314,8 +314,8 @@ public final class HttpRefundClient implements RefundClient {
             return (status == 200 || status == 201) && textFieldOrEmpty(idField).equals(expectedId);
         }
 
-        // replayed_request is retried, because the JDK's client may itself have sent the signed request twice.
-        // provider_unavailable is not retried, so that one payment provider's outage does not block the caller's
+        // replayed_request is retried, because the JDK's client may have sent the signed request twice.
+        // provider_unavailable is not retried, so that an outage of one payment provider does not block the caller's
         // threads.
         boolean isRetryable() {
             return (status >= 500 && !errorCode().equals("provider_unavailable"))
@@ -323,14 +323,14 @@ public final class HttpRefundClient implements RefundClient {
                     || errorCode().equals("replayed_request");
         }
 
-        /** The service's error code; empty if this is no error response of the service. */
+        /** The error code; empty if this is not an error response from Refund Fence. */
         String errorCode() {
             return status >= 400 ? textFieldOrEmpty("code") : "";
         }
 
         String requireRejectionCode() {
             if (errorCode().isEmpty() || errorCode().equals("not_found")) {
-                throw toNoAnswerException();
+                throw toNoResponseException();
             }
             return errorCode();
         }
@@ -339,9 +339,8 @@ public final class HttpRefundClient implements RefundClient {
             return textFieldOrEmpty("detail");
         }
 
-        NoResponseException toNoAnswerException() {
-            String problem =
-                    errorCode().isEmpty() ? ", not from the refund service" : " " + errorCode() + ": " + detail();
+        NoResponseException toNoResponseException() {
+            String problem = errorCode().isEmpty() ? ", not from Refund Fence" : " " + errorCode() + ": " + detail();
             // A proxy's 5xx usually means an outage, not a wrong address.
             boolean mayBeWrongAddress =
                     errorCode().isEmpty() ? status < 500 : errorCode().equals("not_found");
@@ -353,7 +352,7 @@ public final class HttpRefundClient implements RefundClient {
         private String textFieldOrEmpty(String name) {
             try {
                 return Objects.requireNonNullElse(JsonFields.parse(body).optionalText(name), "");
-            } catch (IllegalArgumentException noJson) {
+            } catch (IllegalArgumentException notJson) {
                 return "";
             }
         }

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Typed access to the fields of a JSON object, and validation of ids and amounts. A missing or malformed value throws
+ * Typed access to the fields of a JSON object, and validation of IDs and amounts. A missing or malformed value throws
  * {@link IllegalArgumentException}.
  */
 record JsonFields(Map<String, Object> values) {
@@ -23,7 +23,7 @@ record JsonFields(Map<String, Object> values) {
         } catch (IOException e) {
             // The cause is left out, because its message quotes the JSON, which may hold personal data.
             throw new IllegalArgumentException(
-                    "it is no JSON object (" + e.getClass().getSimpleName() + ")");
+                    "expected a JSON object (" + e.getClass().getSimpleName() + ")");
         }
     }
 
@@ -99,7 +99,7 @@ record JsonFields(Map<String, Object> values) {
     static void requireAmountInRange(String field, Money amount) {
         if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
             throw new IllegalArgumentException(
-                    field + " must be 1 to " + Money.MAX_MINOR + " minor units; it is " + amount.minor());
+                    field + " must be 1 to " + Money.MAX_MINOR + " minor units, but is " + amount.minor());
         }
     }
 }

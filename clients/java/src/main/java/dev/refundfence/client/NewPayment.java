@@ -7,14 +7,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A captured payment, as a caller registers it or sends it with a refund. Immutable.
+ * A captured payment, to register on its own or to include in a refund request. Immutable.
  *
- * @param paymentId the caller's own id of the payment: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ # -}
+ * @param paymentId your own payment ID: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ # -}
  * @param provider the provider's name in the service's settings, such as {@code stripe}
- * @param providerAccount the merchant account that took the payment; null for the account that the service now uses at that provider
- * @param providerPaymentId the provider's id of the payment, such as {@code pi_…}, in any form that the documentation lists for that
- *     provider
- * @param captured the total captured so far, more than zero; null makes the service ask the provider for it, which not every provider
+ * @param providerAccount the merchant account that took the payment; null for the account that is currently configured for the provider
+ * @param providerPaymentId the provider's payment ID, such as {@code pi_…}, in any form listed in the documentation for that provider
+ * @param captured the total captured so far, greater than zero. If null, Refund Fence reads it from the provider, which not every provider
  *     supports
  * @param earlierRefunds all refunds of the payment that other systems have made (docs/how-to/change-over.md); may be empty
  * @param seller the seller's account that holds the payment, such as {@code acct_…} for a direct charge of Stripe Connect; null for a
@@ -29,7 +28,9 @@ public record NewPayment(
         List<EarlierRefund> earlierRefunds,
         @Nullable String seller) {
 
-    /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed id or amount. */
+    /**
+     * Throws {@link IllegalArgumentException} if an ID or the amount is malformed. The message says which field is wrong and how to fix it.
+     */
     public NewPayment {
         JsonFields.requireValidPaymentId(paymentId);
         Objects.requireNonNull(provider, "provider");
@@ -40,31 +41,34 @@ public record NewPayment(
         earlierRefunds = List.copyOf(earlierRefunds);
     }
 
-    /** Creates a payment of the merchant account that the service now uses at that provider, without {@link #earlierRefunds}. */
+    /** Creates a payment on the provider's currently configured account, without {@link #earlierRefunds}. */
     public NewPayment(String paymentId, String provider, String providerPaymentId, @Nullable Money captured) {
         this(paymentId, provider, null, providerPaymentId, captured, List.of(), null);
     }
 
     /**
-     * For a caller that knows only the provider's id of the payment. That id also serves as {@link #paymentId}, and the service asks the
-     * provider for the captured amount.
+     * Creates a payment from the provider's payment ID alone. That ID is also used as {@link #paymentId}, and Refund Fence reads the
+     * captured amount from the provider.
      */
     public NewPayment(String provider, String providerPaymentId) {
         this(providerPaymentId, provider, providerPaymentId, null);
     }
 
-    /** A copy with these {@link #earlierRefunds}. */
+    /** Returns a copy with these {@link #earlierRefunds}. */
     public NewPayment withEarlierRefunds(List<EarlierRefund> refunds) {
         return new NewPayment(paymentId, provider, providerAccount, providerPaymentId, captured, refunds, seller);
     }
 
-    /** A copy with this {@link #seller}; null for a payment on your own account. */
+    /** Returns a copy with this {@link #seller}. Pass null for a payment on your own account. */
     public NewPayment withSeller(@Nullable String account) {
         return new NewPayment(
                 paymentId, provider, providerAccount, providerPaymentId, captured, earlierRefunds, account);
     }
 
-    /** Whether {@code other} has the same provider, account, provider payment id, seller and currency. A null account or currency matches any. */
+    /**
+     * Whether {@code other} has the same provider, account, provider payment ID, seller and currency. A null account or captured amount
+     * matches any account or currency.
+     */
     public boolean isSameAtProviderAs(NewPayment other) {
         return provider.equals(other.provider)
                 && providerPaymentId.equals(other.providerPaymentId)

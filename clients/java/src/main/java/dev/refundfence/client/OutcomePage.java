@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * One page of {@link RefundClient#outcomes}. Immutable.
  *
- * @param refunds those that have ended or got another outcome, as they are now and without reason, metadata and provider fields. A refund can be on several
- *     pages. The list can be empty although more pages follow
- * @param nextCursor what to pass for the next page, now or later. Store it once this page is handled
- * @param hasMore whether the next page can be read at once
- * @param gap whether outcomes before {@code nextCursor} may be missing. Then read the status of each refund that you still follow
+ * @param refunds the refunds that finished or whose outcome changed, in their current state. The reason, metadata and provider fields are
+ *     omitted. A refund can appear on several pages, and the list can be empty even if more pages follow
+ * @param nextCursor the cursor for the next page, which stays usable later. Store it after you have processed this page
+ * @param hasMore whether the next page is available immediately
+ * @param gap whether outcomes before {@code nextCursor} may be missing. If true, read the status of each refund that you are still tracking
  */
 public record OutcomePage(List<Refund> refunds, String nextCursor, boolean hasMore, boolean gap) {
 
@@ -20,7 +20,7 @@ public record OutcomePage(List<Refund> refunds, String nextCursor, boolean hasMo
     /**
      * Parses the response body of {@code GET /v1/outcomes}. Unknown fields are ignored.
      *
-     * @throws IllegalArgumentException if the JSON is no such page
+     * @throws IllegalArgumentException if the JSON is not a page of outcomes
      */
     static OutcomePage fromJson(String json) {
         JsonFields fields = JsonFields.parse(json);

@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a refund. Immutable.
  *
- * @param request what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment} is always null.
- *     Its {@code paymentId} is the id under which the service has stored the payment, which may differ from the id in the
- *     {@link NewRefund#payment} that was sent. It has no seen balance, and states the amount that "all that is left" has come to
- * @param paidAmount the amount that the customer received if the refund has succeeded, and otherwise null. It differs from the requested amount
- *     if the provider paid another amount and operators accepted that
- * @param providerRefundId the provider's id of the refund; null while none is known
- * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code.
- *     In the state {@code PAID_ANOTHER_WAY} it says how: {@code already_paid}, {@code manual_payout} or {@code dispute_lost}
- * @param waitReason why the refund is still open, for display only; null if it is closed or no reason is known
- * @param withoutReversal whether operators have decided that the refund takes nothing back from the payment's seller, whatever the
- *     request's provider fields say
- * @param refundable what was left of the payment when the request was rejected as {@code exceeds_refundable}; otherwise null
+ * @param request the original request, with the reason, metadata and {@code bulk} that were sent first. Its {@code payment} and seen
+ *     balance are always null. Its {@code paymentId} is the ID under which Refund Fence stored the payment, which may differ from the ID in
+ *     the {@link NewRefund#payment} that was sent. A request for the whole remaining balance shows the calculated amount
+ * @param paidAmount the amount that the customer received; null unless the refund succeeded. It differs from the requested amount if the
+ *     provider paid a different amount and operators accepted it
+ * @param providerRefundId the provider's refund ID; null until it is known
+ * @param failureCode why the refund failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code. In the state
+ *     {@code PAID_ANOTHER_WAY}, the code is {@code already_paid}, {@code manual_payout} or {@code dispute_lost}
+ * @param waitReason why the refund is not finished yet, for display only; null if it is finished or no reason is known
+ * @param withoutReversal whether operators decided not to recover the refunded amount from the payment's seller, regardless of the
+ *     request's provider fields
+ * @param refundable the payment's refundable balance when the request was rejected as {@code exceeds_refundable}; otherwise null
  */
 public record Refund(
         NewRefund request,
@@ -31,7 +31,7 @@ public record Refund(
         boolean withoutReversal,
         @Nullable Money refundable) {
 
-    /** A refund whose reversal, if it has one, was not dropped. */
+    /** Creates a refund with {@code withoutReversal} false and {@code refundable} null. */
     public Refund(
             NewRefund request,
             State state,
@@ -42,23 +42,25 @@ public record Refund(
         this(request, state, paidAmount, providerRefundId, failureCode, waitReason, false, null);
     }
 
-    /** A refund's state. An outcome can still change later, as from {@code SUCCEEDED} to {@code RETURNED} (docs/how-to/events.md). */
+    /** A refund's state. A final state can still change, for example from {@code SUCCEEDED} to {@code RETURNED} (docs/how-to/events.md). */
     public enum State {
-        /** The refund waits for its next call to the provider. */
+        /** The refund is waiting for its next call to the provider. */
         READY,
         /** A worker is calling the provider. */
         RUNNING,
-        /** An operator must decide. The money may have moved. */
+        /** The refund needs an operator's decision. The customer may already have been paid. */
         MANUAL_REVIEW,
-        /** The provider has paid it. */
+        /** The provider has paid the refund. */
         SUCCEEDED,
-        /** No money was paid. If the customer is still owed it, request a new refund with a new key. */
+        /** No money was paid. If the customer is still owed the money, request a new refund with a new key. */
         FAILED,
         /** The provider paid the refund, but the money did not stay with the customer, for example because their bank returned it. */
         RETURNED,
-        /** The refund was cancelled before the provider took it. */
+        /** The refund was cancelled before the provider accepted it. */
         CANCELLED,
-        /** The customer got the money through an external refund, a manual payout or a lost dispute. Do not request it again. */
+        /**
+         * The customer received the money through an external refund, a manual payout or a lost dispute. Do not request the refund again.
+         */
         PAID_ANOTHER_WAY,
         /** A state that was added after this client's version. {@link #isClosed} is false for it. */
         UNKNOWN;
@@ -71,7 +73,7 @@ public record Refund(
                     .orElse(UNKNOWN);
         }
 
-        /** Whether the refund has an outcome. */
+        /** Whether this is a final state. */
         public boolean isClosed() {
             return switch (this) {
                 case SUCCEEDED, FAILED, RETURNED, CANCELLED, PAID_ANOTHER_WAY -> true;

@@ -10,34 +10,39 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests the refunds of one caller (docs/how-to/java-client.md).
+ * Requests refunds from Refund Fence on behalf of one caller (docs/how-to/java-client.md).
  *
- * <p><b>The key</b> is the idempotency key of one decision to refund. Create it when the refund is decided, commit it with that decision,
- * and only then call this client. A retry after a crash then requests the same refund, where a new key would request another.
+ * <p><b>The key</b> is the idempotency key for one decision to refund. Create the key when you decide to refund, commit it together with
+ * that decision, and only then call this client. A retry after a crash then requests the same refund. A new key would request a second
+ * refund.
  *
- * <p><b>Every method may be repeated.</b> Each throws {@link NoResponseException} if it cannot learn the result, and
- * {@link CredentialsRejectedException} if the caller's name or secret is wrong. After either, call it again with the same arguments. A
- * malformed key throws {@link IllegalArgumentException}. Implementations are thread-safe.
+ * <p><b>Every method is safe to retry.</b> Each throws {@link NoResponseException} if the result is unknown, and
+ * {@link CredentialsRejectedException} if the caller's name or secret is wrong. After either exception, call the method again with the same
+ * arguments. A malformed key throws {@link IllegalArgumentException}. Implementations are thread-safe.
  */
 public interface RefundClient {
 
     /**
-     * Registers a captured payment, so that it can be refunded. A repeat with a higher amount registers a further capture, and a repeat
-     * that lists more refunds made by other systems adds those. A repeat never lowers the amount and never removes a refund. Throws
-     * {@link NoResponseException} also if the service needs data from the payment provider, which does not answer.
+     * Registers a captured payment, so that it can be refunded. Register the payment again to raise its captured amount, or to add refunds
+     * that other systems have made. Registering again never lowers the amount or removes a refund.
+     *
+     * <p>Also throws {@link NoResponseException} if Refund Fence needs data from the payment provider and the provider does not respond.
      */
     Registration register(NewPayment payment);
 
-    /** Registers {@link NewRefund#payment}, if set, and requests the refund. Waits until it is stored or rejected, not until it is paid. */
+    /**
+     * Registers {@link NewRefund#payment}, if set, and requests the refund. Returns once the refund is stored or rejected, without waiting
+     * until it is paid.
+     */
     Acceptance request(NewRefund refund);
 
     /**
-     * As {@link #request}, and then waits for the provider's first answer, so that the result has the refund's state and the provider's id.
-     * A repeat waits too. Once the refund is accepted, a timeout or a failure only ends the wait, and throws nothing.
+     * Like {@link #request}, but also waits for the provider's first response, so that the result includes the refund's state and the
+     * provider's refund ID. A repeated request waits too. Once the refund is accepted, a timeout or failure ends the wait without throwing.
      *
-     * <p>This default, which the client through Temporal uses, returns at once for a refund that is held, in review or answered already.
-     * Otherwise it waits as {@link #await} does, and so for the whole time if sends are paused or the provider leaves the refund pending.
-     * An interrupt ends that wait, and stays set.
+     * <p>{@code TemporalRefundClient} uses this default implementation. It returns immediately if the refund is on hold or in review, or if
+     * the provider has already responded. Otherwise it waits like {@link #await}, so it waits the full time if sends are paused or the
+     * provider leaves the refund pending. An interrupt ends the wait, and the thread stays interrupted.
      *
      * @param atMost how long to wait, in addition to the client's own timeout for each call
      */
@@ -65,40 +70,43 @@ public interface RefundClient {
         }
     }
 
-    /** The refund as the service's database has it now; empty if this caller has none with that key. */
+    /** Returns the refund's current state, or empty if this caller has no refund with that key. */
     Optional<Refund> status(String key);
 
     /**
-     * The caller's refunds that have ended, or got another outcome, since {@code cursor}. An outcome is listed from a minute after it has
-     * happened (docs/how-to/events.md).
+     * Lists the caller's refunds that finished, or whose outcome changed, since {@code cursor}. An outcome appears in the list one minute
+     * after it occurs (docs/how-to/events.md).
      *
-     * @param cursor the {@link OutcomePage#nextCursor} of the page before; null to begin an hour ago, with a {@link OutcomePage#gap}
+     * @param cursor the {@link OutcomePage#nextCursor} of the previous page. Pass null to start from one hour ago; that page has
+     *     {@link OutcomePage#gap} set
      */
     OutcomePage outcomes(@Nullable String cursor);
 
     /**
-     * Cancels a refund that cannot have been paid. If its request has not arrived yet, the key is cancelled in advance, and {@link #status}
-     * stays empty until the request is stored as cancelled. A request that cannot be stored gets the code {@code operation_key_cancelled}.
+     * Cancels a refund, if it is certain that nothing was paid. If the refund request has not arrived yet, the key is cancelled in advance,
+     * and {@link #status} stays empty until the request arrives and is stored as cancelled. If that request is invalid, it is rejected with
+     * {@code operation_key_cancelled}.
      */
     Cancellation cancel(String key);
 
     /**
-     * Waits until the refund has an outcome. The outcome can still change afterwards, for example when the bank returns the money.
+     * Waits until the refund reaches a final state. The state can still change afterward, for example if the bank returns the money.
      *
-     * @param atMost how long to wait; a request that is under way by then is finished first
-     * @throws TimeoutException if there is no outcome yet. The refund may still be paid, so do not request the same money under another key
+     * @param atMost how long to wait. A status request that is in progress at the deadline is allowed to finish
+     * @throws TimeoutException if the refund is not finished yet. It may still be paid, so do not request it again with a different key
      * @throws NoSuchElementException if this caller has no refund with that key
      */
     default Refund await(String key, Duration atMost) throws TimeoutException, InterruptedException {
         long start = System.nanoTime();
         while (true) {
-            Refund refund = status(key).orElseThrow(() -> new NoSuchElementException("there is no refund " + key));
+            Refund refund = status(key).orElseThrow(() -> new NoSuchElementException("no refund has the key " + key));
             if (refund.state().isClosed()) {
                 return refund;
             }
             Duration waited = Duration.ofNanos(System.nanoTime() - start);
             if (waited.compareTo(atMost) >= 0) {
-                throw new TimeoutException("refund " + key + " is still open, and goes on: " + refund.state());
+                throw new TimeoutException(
+                        "refund " + key + " is not finished yet and may still be paid; its state is " + refund.state());
             }
             // Polls after a quarter of the time waited so far, and at least once a minute.
             Duration pause = Collections.min(List.of(waited.dividedBy(4), atMost.minus(waited), Duration.ofMinutes(1)));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and restores the current thread's OpenTelemetry trace as a <a href="https://www.w3.org/TR/trace-context/">W3C</a>
- * {@code traceparent}, which holds only ids. Without OpenTelemetry's API on the class path, there is never a trace. Thread-safe.
+ * {@code traceparent}, which contains only IDs. Does nothing if the OpenTelemetry API is not on the class path. Thread-safe.
  */
 public final class TraceParent {
 

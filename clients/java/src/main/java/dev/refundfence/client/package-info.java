@@ -1,4 +1,4 @@
-/** The Java client: {@link RefundClient}, through which a caller requests refunds, and its implementation over HTTP. */
+/** The Java client for requesting refunds. Start with {@link RefundClient} and its HTTP implementation, {@link HttpRefundClient}. */
 @NullMarked
 package dev.refundfence.client;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Responses that the real service does not give on request. {@code RefundClientsIT} tests the client against that service. */
+/** Tests responses that are hard to provoke from the real service. {@code RefundClientsIT} tests the client against the real service. */
 class HttpRefundClientTest {
 
     private static final String SECRET = "s".repeat(32);
@@ -37,8 +37,11 @@ class HttpRefundClientTest {
     private final List<Headers> requests = new CopyOnWriteArrayList<>();
     private HttpServer server;
 
-    /** Each response is a status, a blank and a body; {@code cut} closes the connection instead. */
-    private HttpRefundClient answeredWith(String... responses) throws IOException {
+    /**
+     * Returns a client of a server that sends these responses. Each is a status, a space and a body; {@code cut} closes the connection
+     * instead.
+     */
+    private HttpRefundClient clientReceiving(String... responses) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
@@ -66,7 +69,7 @@ class HttpRefundClientTest {
 
     @Test
     void each_retry_has_the_same_key_and_a_new_signature() throws IOException {
-        RefundClient client = answeredWith(
+        RefundClient client = clientReceiving(
                 "cut", "502 <html>", "401 {\"code\":\"replayed_request\"}", "200 {\"operation_key\":\"key\"}");
 
         assertThat(client.request(REQUEST)).isEqualTo(new Acceptance.AlreadyAccepted());
@@ -78,14 +81,14 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void a_wait_extends_the_time_out_and_a_retry_asks_for_no_more_than_the_rest_of_it() throws IOException {
-        answeredWith("cut", "200 " + DOCUMENT.formatted("\"state\":\"ready\",\"provider_refund_id\":\"re_1\""));
+    void wait_time_extends_client_timeout_across_retries() throws IOException {
+        clientReceiving("cut", "200 " + DOCUMENT.formatted("\"state\":\"ready\",\"provider_refund_id\":\"re_1\""));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         var impatient = new HttpRefundClient(address, "shop", SECRET, Duration.ZERO, HttpClient.newHttpClient());
 
-        RefundOutcome answer = impatient.requestAndWait(REQUEST, Duration.ofMinutes(2));
+        RefundOutcome result = impatient.requestAndWait(REQUEST, Duration.ofMinutes(2));
 
-        assertThat(answer.refund().providerRefundId()).isEqualTo("re_1");
+        assertThat(result.refund().providerRefundId()).isEqualTo("re_1");
         assertThat(requests)
                 .hasSize(2)
                 .allSatisfy(sent -> assertThat(
@@ -94,12 +97,12 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void a_retry_after_the_end_of_the_wait_does_not_wait_again() throws IOException {
+    void retry_omits_prefer_header_once_wait_expires() throws IOException {
         // The pause before the retry is longer than this wait.
-        RefundOutcome answer =
-                answeredWith("cut", "200 {\"operation_key\":\"key\"}").requestAndWait(REQUEST, Duration.ofMillis(50));
+        RefundOutcome result = clientReceiving("cut", "200 {\"operation_key\":\"key\"}")
+                .requestAndWait(REQUEST, Duration.ofMillis(50));
 
-        assertThat(answer).isEqualTo(new RefundOutcome(new Acceptance.AlreadyAccepted(), null));
+        assertThat(result).isEqualTo(new RefundOutcome(new Acceptance.AlreadyAccepted(), null));
         assertThat(requests.get(1).getFirst("Prefer")).isNull();
     }
 
@@ -114,8 +117,8 @@ class HttpRefundClientTest {
                 "404 <html>",
                 "429 {\"code\":\"rate_limited\"}"
             })
-    void a_response_that_is_no_answer_of_the_service_decides_nothing(String response) throws IOException {
-        RefundClient client = answeredWith(response, response, response);
+    void unexpected_response_throws_no_response_exception(String response) throws IOException {
+        RefundClient client = clientReceiving(response, response, response);
 
         assertThatThrownBy(() -> client.request(REQUEST)).isInstanceOf(NoResponseException.class);
         assertThatThrownBy(() -> client.status("key")).isInstanceOf(NoResponseException.class);
@@ -123,10 +126,10 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void request_names_the_current_trace_if_there_is_one() throws IOException {
+    void request_includes_current_traceparent() throws IOException {
         String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
         String none = "404 {\"code\":\"not_found\"}";
-        RefundClient client = answeredWith(none, none, none);
+        RefundClient client = clientReceiving(none, none, none);
 
         TraceParent.runIn(trace, () -> assertThat(client.status("key")).isEmpty());
         TraceParent.runIn("malformed", () -> assertThat(client.status("key")).isEmpty());
@@ -136,7 +139,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void shop_needs_no_open_telemetry() throws Exception {
+    void works_without_open_telemetry() throws Exception {
         URL[] clientAlone = {
             TraceParent.class.getProtectionDomain().getCodeSource().getLocation()
         };
@@ -153,9 +156,9 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void an_outage_of_the_provider_defers_a_refund_and_leaves_a_registration_unanswered() throws IOException {
+    void provider_outage_defers_refund_and_fails_registration() throws IOException {
         String outage = "503 {\"code\":\"provider_unavailable\",\"detail\":\"why\"}";
-        RefundClient client = answeredWith(outage, outage);
+        RefundClient client = clientReceiving(outage, outage);
 
         assertThat(client.request(REQUEST)).isEqualTo(new Acceptance.Deferred("provider_unavailable", "why"));
         assertThatThrownBy(() -> client.register(new NewPayment("stripe", "pi_1")))
@@ -164,8 +167,8 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void a_rejection_that_is_newer_than_this_client_is_not_final() throws IOException {
-        assertThat(answeredWith("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
+    void unknown_error_code_defers_the_refund() throws IOException {
+        assertThat(clientReceiving("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
                         .request(REQUEST))
                 .isEqualTo(new Acceptance.Deferred("new_rule", "why"));
     }
@@ -176,21 +179,21 @@ class HttpRefundClientTest {
         "paid_another_way, manual_payout, PAID_ANOTHER_WAY",
         "new_state, declined, UNKNOWN"
     })
-    void a_refund_is_failed_only_if_the_customer_has_nothing(String state, String code, State expected) {
+    void failure_code_does_not_imply_failed_state(String state, String code, State expected) {
         String json = DOCUMENT.formatted("\"state\":\"" + state + "\",\"failure_code\":\"" + code + "\"");
 
         assertThat(Refund.fromJson(json).state()).isEqualTo(expected);
     }
 
     @Test
-    void what_moved_may_differ_from_the_request() {
+    void paid_amount_can_differ_from_requested_amount() {
         String json = DOCUMENT.formatted("\"state\":\"succeeded\",\"moved_minor\":3300,\"moved_currency\":\"USD\"");
 
         assertThat(Refund.fromJson(json).paidAmount()).isEqualTo(new Money(3_300, "USD"));
     }
 
     @Test
-    void bad_input_is_rejected_by_its_field_and_personal_data_is_not_printed() {
+    void validates_input_and_hides_personal_data() {
         assertThatThrownBy(() -> new NewRefund("a key", "pay", REQUEST.amount()))
                 .hasMessageStartingWith("key must be");
         assertThatThrownBy(() -> new NewRefund("key", "pay", new Money(0, "EUR")))
@@ -198,6 +201,6 @@ class HttpRefundClientTest {
         assertThatThrownBy(() -> new HttpRefundClient(URI.create("https://refunds.example/?a=b"), "shop", SECRET))
                 .hasMessageContaining("without a user or a query");
         assertThat(new NewRefund("key", "pay", REQUEST.amount(), "Miller", Map.of("name", "Miller")))
-                .hasToString("refund key: 30.00 EUR of pay");
+                .hasToString("refund key: 30.00 EUR for pay");
     }
 }

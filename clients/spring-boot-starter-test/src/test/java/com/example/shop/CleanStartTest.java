@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Shares its application context with {@link ReturnsTest}. */
+/** Tests that each test method starts with an empty fake and outbox. Shares its application context with {@link ReturnsTest}. */
 @SpringBootTest
 @AutoConfigureFakeRefundClient
 class CleanStartTest {
@@ -30,7 +30,7 @@ class CleanStartTest {
     JdbcTemplate database;
 
     @RepeatedTest(2)
-    void nothing_is_left_of_the_previous_test() {
+    void fake_and_outbox_are_reset_between_tests() {
         assertThat(database.queryForList("SELECT name FROM refund_outbox")).isEmpty();
         assertThat(fake)
                 .usingRecursiveComparison()
@@ -54,7 +54,7 @@ class CleanStartTest {
     }
 
     @Test
-    void cursor_from_before_a_reset_gives_a_gap() {
+    void cursor_from_before_reset_reports_a_gap() {
         String cursor = fake.outcomes(null).nextCursor();
         assertThat(fake.outcomes(cursor).gap()).isFalse();
 

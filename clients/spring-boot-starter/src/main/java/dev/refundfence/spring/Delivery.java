@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
- * Processes one row of the outbox table: sends its payment registration or refund request to Refund Fence (the refund service), reads the
- * refund's state, and passes a new outcome to the application's {@link RefundListener}s. For the feed's row, it finds the refunds
- * that have a new outcome. No database lock is held during a call. Thread-safe.
+ * Processes one row of the outbox table. For a payment or a refund, it sends the request to Refund Fence, reads the refund's state, and
+ * passes any new outcome to the application's {@link RefundListener}s. For the row that tracks the outcome feed, it finds the refunds that
+ * have a new outcome. No database lock is held during a call. Thread-safe.
  */
 final class Delivery {
 
@@ -38,7 +38,7 @@ final class Delivery {
     private final Supplier<Stream<RefundListener>> listeners;
     private final Duration watchClosedRefundsFor;
 
-    /** {@code watchClosedRefundsFor} is the age at which a closed refund's status is read a last time. */
+    /** {@code watchClosedRefundsFor} is the age at which a finished refund's status is read for the last time. */
     Delivery(
             Outbox outbox,
             RefundClient client,
@@ -60,33 +60,35 @@ final class Delivery {
                 default -> sendOrPollRefund(claim, OutboxJson.parseRefund(claim.body()));
             }
         } catch (CredentialsRejectedException rejected) {
-            handleNoAnswer(claim, String.valueOf(rejected.getMessage()));
-        } catch (NoResponseException noAnswer) {
-            handleNoAnswer(claim, noAnswer.reason());
+            handleNoResponse(claim, String.valueOf(rejected.getMessage()));
+        } catch (NoResponseException noResponse) {
+            handleNoResponse(claim, noResponse.reason());
         } catch (RuntimeException | Error e) {
-            LOG.error("{} failed, and is tried again", claim.label(), e);
-            // Only the exception's type is stored, because the message of a listener's exception may hold personal
-            // data.
+            LOG.error("{} failed, and will be retried", claim.label(), e);
+            // Store only the exception's type, because the message of a listener's exception may contain personal data.
             outbox.scheduleRetry(claim, e.getClass().getName() + "; see the log", false, retryDelay(claim));
         }
     }
 
-    /** The cursor is stored last, so a crash repeats the page. This read also shows a wrong secret or clock before the first refund. */
+    /**
+     * Reads one page of the outcome feed. The cursor is stored last, so the page is read again after a crash. Polling the feed also reveals
+     * a wrong secret or clock before the first refund is requested.
+     */
     private void readFeed(Claim claim) {
         OutcomePage page = client.outcomes(claim.body().isEmpty() ? null : claim.body());
         if (page.gap()) {
             outbox.makeWatchedRefundsDue(claim);
         }
         for (Refund refund : page.refunds()) {
-            // A state that this version does not know has no text.
+            // outcomeText is null for a state that this version does not know.
             outbox.makeDueUnlessNotified(refund.key(), Objects.requireNonNullElse(outcomeText(refund), ""));
         }
         outbox.advanceFeed(claim, page.nextCursor(), page.hasMore() ? Duration.ZERO : FEED_INTERVAL);
     }
 
     private void sendRegistration(Claim claim) {
-        Registration answer = client.register(OutboxJson.parsePayment(claim.body()));
-        if (answer instanceof Registration.Rejected rejected) {
+        Registration result = client.register(OutboxJson.parsePayment(claim.body()));
+        if (result instanceof Registration.Rejected rejected) {
             markRejectedAndBackOff(claim, rejected.code() + ": " + rejected.message());
             // These requests are not sent until the registration is corrected.
             for (Outbox.WaitingRefund waiting : outbox.waitingRefunds(claim.paymentId())) {
@@ -109,30 +111,30 @@ final class Delivery {
         } else if (!claim.delivered()) {
             sendRefundRequest(claim, request);
         } else if (Refund.State.CANCELLED.name().equals(claim.lastNotifiedOutcome())) {
-            // A key that was cancelled while its request was rejected never gets a refund.
+            // The request was rejected and its key was then cancelled, so no refund will ever exist for it.
             outbox.inRelayTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), null));
         } else if (claim.lastNotifiedOutcome() == null) {
-            // Refund Fence has lost the refund in a database restore. It may have been cancelled before that, which
-            // the outbox would not know, so the row only records the problem, and a person decides whether to request
-            // it again.
+            // Refund Fence lost the refund in a database restore. The refund may have been cancelled before that,
+            // without the outbox knowing. So only record the problem, and let an operator decide whether to request the
+            // refund again.
             recordProblemAndRetryLater(
                     claim,
-                    "the refund service no longer knows it; unless it was cancelled, set its column delivered to false");
+                    "Refund Fence no longer has this refund; unless it was cancelled, set delivered to false in its outbox row");
         } else {
-            // Refund Fence has lost the refund after the listeners received its outcome. It is not requested again: if
-            // that outcome was FAILED, the listeners may have paid the customer under a new key.
+            // Refund Fence lost the refund after the listeners received its outcome. Do not request it again: if that
+            // outcome was FAILED, the listeners may have refunded the customer with a new key.
             recordProblemAndRetryLater(
                     claim,
-                    "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
+                    "Refund Fence no longer has this refund, although it reported " + claim.lastNotifiedOutcome());
         }
     }
 
     // A stored refund's outcome comes only from client.status(), never from the result of client.request(). Anyone who
     // can write to Temporal's namespace can forge a rejection, which could make the application pay the customer again.
     private void sendRefundRequest(Claim claim, NewRefund request) {
-        Acceptance answer;
+        Acceptance result;
         try {
-            answer = client.request(request);
+            result = client.request(request);
         } catch (CredentialsRejectedException rejected) {
             recordProblemAndBackOff(claim, String.valueOf(rejected.getMessage()));
             return;
@@ -142,35 +144,34 @@ final class Delivery {
             stored = client.status(request.key());
         } catch (NoResponseException | CredentialsRejectedException unreadable) {
             // For example, Temporal is reachable but refund-fence.url is wrong.
-            recordProblemAndBackOff(claim, "cannot read its status: " + unreadable.getMessage());
+            recordProblemAndBackOff(claim, "cannot read the refund's status: " + unreadable.getMessage());
             return;
         }
-        handleResponse(claim, request, answer, stored);
+        handleResponse(claim, request, result, stored);
     }
 
-    private void handleResponse(Claim claim, NewRefund request, Acceptance answer, Optional<Refund> stored) {
-        if (stored.isPresent() && isSameRefund(request, answer, stored.get())) {
+    private void handleResponse(Claim claim, NewRefund request, Acceptance result, Optional<Refund> stored) {
+        if (stored.isPresent() && isSameRefund(request, result, stored.get())) {
             markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
-        } else if (answer instanceof Acceptance.Conflict conflict) {
+        } else if (result instanceof Acceptance.Conflict conflict) {
             handleRejection(claim, new Rejection(request, "operation_key_conflict", conflict.message()), true);
-        } else if (answer instanceof Acceptance.Rejected rejected
+        } else if (result instanceof Acceptance.Rejected rejected
                 && rejected.code().equals("operation_key_cancelled")) {
-            // The client through Temporal has confirmed this code over HTTP.
+            // TemporalRefundClient has already confirmed this code over HTTP.
             notifyOfOutcome(claim, cancelledRefund(request), null);
-        } else if (answer instanceof Acceptance.Rejected rejected) {
+        } else if (result instanceof Acceptance.Rejected rejected) {
             handleRejection(claim, new Rejection(request, rejected.code(), rejected.message()), true);
-        } else if (answer instanceof Acceptance.Deferred deferred) {
+        } else if (result instanceof Acceptance.Deferred deferred) {
             if (request.payment() == null && deferred.code().equals("payment_unknown")) {
                 outbox.markRegistrationsUndelivered(request.paymentId());
             }
-            // The payment in the request may be wrong. Marking the row as rejected lets the application replace it
-            // under
-            // the same key. Until then the row is still retried.
+            // The payment in the request may be wrong. Marking the row as rejected lets the application replace the
+            // request, using the same key. Until then, the row is still retried.
             boolean mayBeWrong = request.payment() != null
                     && Set.of("payment_unknown", "provider_unknown").contains(deferred.code());
             handleRejection(claim, new Rejection(request, deferred.code(), deferred.message()), mayBeWrong);
         } else {
-            recordProblemAndBackOff(claim, "the refund service has accepted it, and does not know it");
+            recordProblemAndBackOff(claim, "Refund Fence accepted the request, but has no refund with its key");
         }
     }
 
@@ -196,7 +197,7 @@ final class Delivery {
         });
     }
 
-    /** The outcome of a request that was never stored. If it was for all that is left, its amount is zero. */
+    /** Builds the outcome of a request that was never stored. The amount is zero if the request was for the whole remaining balance. */
     private static Refund cancelledRefund(NewRefund request) {
         var withoutPayment = new NewRefund(
                 request.key(),
@@ -213,23 +214,25 @@ final class Delivery {
     }
 
     /**
-     * Whether the refund that Refund Fence has under the request's key is this request. Normally payment id and amount must be equal. But
-     * Refund Fence may store the payment under another id, such as the provider's id if support has refunded it before its registration.
-     * Then the amounts must be equal, and Refund Fence's answer must say that it has stored this request. A request for all that is
-     * left has no amount to compare, so that answer decides.
+     * Whether the refund that is stored under the request's key matches this request. Normally the payment ID and the amount must be equal.
      *
-     * <p>Only Refund Fence knows which fields for the provider belong to a key, so other fields count only if it answers with a conflict. A
-     * conflict alone does not count, because it can be forged through Temporal, and somebody might then ask again under a new key.
+     * <p>Refund Fence may store the payment under a different ID, such as the provider's ID if support refunded the payment before it was
+     * registered. In that case the amounts must be equal, and the response must confirm that this request is stored. A request for the
+     * whole remaining balance has no amount to compare, so the response alone decides.
+     *
+     * <p>Only Refund Fence knows which fields must match for a key. Different provider fields or metadata therefore count as a mismatch
+     * only if Refund Fence also reports a conflict. A conflict alone is not enough, because it can be forged through Temporal, and might
+     * lead someone to request the refund again with a new key.
      */
-    private static boolean isSameRefund(NewRefund request, Acceptance answer, Refund stored) {
+    private static boolean isSameRefund(NewRefund request, Acceptance result, Refund stored) {
         boolean hasSameFields = stored.request().providerFields().equals(request.providerFields())
                 && stored.request().metadata().equals(request.metadata());
-        if (answer instanceof Acceptance.Conflict && !hasSameFields) {
+        if (result instanceof Acceptance.Conflict && !hasSameFields) {
             return false;
         }
-        boolean isStored = answer instanceof Acceptance.Accepted
-                || answer instanceof Acceptance.AlreadyAccepted
-                || (answer instanceof Acceptance.Rejected rejected
+        boolean isStored = result instanceof Acceptance.Accepted
+                || result instanceof Acceptance.AlreadyAccepted
+                || (result instanceof Acceptance.Rejected rejected
                         && rejected.code().equals(stored.failureCode()));
         if (request.all()) {
             return isStored;
@@ -270,9 +273,11 @@ final class Delivery {
     }
 
     /**
-     * When to read the refund's own status again; null if never. The feed reports every outcome, but up to two minutes late. So a new single
-     * refund is also read after about 0.5, 2, 8, 32 and 128 seconds, because a customer may be waiting. The later reads are a safety net: of
-     * an open refund after 1, 4, 16 and 64 days, and of a closed one when its watch ends.
+     * Returns the delay until the refund's status is polled again, or null to stop polling.
+     *
+     * <p>The feed reports every outcome, but up to two minutes late. A customer may be waiting, so a new non-bulk refund is also polled
+     * after about 0.5, 2, 8, 32 and 128 seconds. Later polls are a safety net. An unfinished refund is polled after 1, 4, 16 and 64 days,
+     * and a finished refund is polled once more at the end of its watch period.
      */
     private @Nullable Duration delayUntilNextRead(Claim claim, Refund refund) {
         Duration age = claim.age();
@@ -284,10 +289,10 @@ final class Delivery {
     }
 
     /**
-     * Schedules a retry after a call without an answer. If the refund already has an outcome, the error text is not stored, because the
+     * Schedules a retry after a call that got no response. If the refund already has an outcome, the error is not stored, because the
      * health check reports every row with an error as undelivered.
      */
-    private void handleNoAnswer(Claim claim, String problem) {
+    private void handleNoResponse(Claim claim, String problem) {
         if (claim.lastNotifiedOutcome() == null) {
             recordProblemAndRetryLater(claim, problem);
         } else {
@@ -296,17 +301,17 @@ final class Delivery {
     }
 
     private void recordProblemAndRetryLater(Claim claim, String problem) {
-        LOG.warn("{} waits: {}", claim.label(), problem);
+        LOG.warn("{} will be retried: {}", claim.label(), problem);
         outbox.scheduleRetry(claim, problem, false, retryDelay(claim));
     }
 
     private void recordProblemAndBackOff(Claim claim, String problem) {
-        LOG.warn("{} waits: {}", claim.label(), problem);
+        LOG.warn("{} will be retried: {}", claim.label(), problem);
         outbox.scheduleRetry(claim, problem, false, backoff(claim));
     }
 
     private void markRejectedAndBackOff(Claim claim, String problem) {
-        LOG.error("{} is rejected; correct it under the same key or id: {}", claim.label(), problem);
+        LOG.error("{} was rejected; correct it and submit it with the same key or ID: {}", claim.label(), problem);
         outbox.scheduleRetry(claim, problem, true, backoff(claim));
     }
 
@@ -316,8 +321,8 @@ final class Delivery {
     }
 
     /**
-     * The delay before repeating a request that already got a response. A repeat will probably get the same one, and through Temporal
-     * each repeat is a new workflow run. So it is repeated 1, 2, 4, 8, 16, 32 and 64 minutes after it was added, and then every hour.
+     * The delay before retrying a request that already got a response. A retry will probably get the same response, and each retry through
+     * Temporal is a new workflow run. So the request is retried 1, 2, 4, 8, 16, 32 and 64 minutes after it was added, and then hourly.
      */
     private static Duration backoff(Claim claim) {
         return clamp(Duration.ofMinutes(1), claim.waitingFor(), Duration.ofHours(1));

@@ -20,7 +20,7 @@ enum Dialect {
                     (SELECT relnamespace::regnamespace FROM pg_class WHERE oid = to_regclass('refund_outbox'))),
                 extract(epoch FROM pg_postmaster_start_time())""",
             "SELECT CAST(floor(extract(epoch FROM clock_timestamp()) * 1000) AS BIGINT)"),
-    /** For an application's tests and a first try. Of two concurrent inserts of one key, the second throws. */
+    /** For tests and experiments. If two transactions insert the same key concurrently, the second throws. */
     H2(
             "outbox-postgresql.sql",
             "",
@@ -32,7 +32,7 @@ enum Dialect {
     /** The clause that makes an INSERT ignore a duplicate key. In PostgreSQL that error would abort the transaction. */
     final String ignoreDuplicateClause;
 
-    /** Selects the outbox table's schema and an id of the database server, to check that two connections reach the same table. */
+    /** Selects the outbox table's schema and the database server's ID, to check that two connections reach the same table. */
     final String locationQuery;
 
     /** Selects the milliseconds since 1970, whatever the session's time zone is. */
@@ -53,7 +53,7 @@ enum Dialect {
             case "H2" -> H2;
             default ->
                 throw new IllegalStateException("the refund outbox needs MySQL, MariaDB, PostgreSQL or H2, not "
-                        + product + "; refund-fence.enabled=false switches the starter off");
+                        + product + "; set refund-fence.enabled=false to disable the starter");
         };
     }
 }

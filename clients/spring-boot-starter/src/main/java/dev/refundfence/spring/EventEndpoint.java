@@ -15,8 +15,8 @@ import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Receives Refund Fence's event webhooks. An event only makes the outbox poll that refund's status at once, so repeated or reordered events
- * do no harm. Thread-safe.
+ * Receives Refund Fence's event webhooks. An event only makes the outbox poll that refund's status immediately, so duplicate or reordered
+ * events are harmless. Thread-safe.
  */
 final class EventEndpoint {
 
@@ -47,7 +47,9 @@ final class EventEndpoint {
         try {
             verifier.verify(body, headers);
         } catch (WebhookVerificationException forged) {
-            LOG.warn("An event is rejected: check refund-fence.events-secret and the clock ({})", forged.getMessage());
+            LOG.warn(
+                    "Rejected a webhook with an invalid signature: check refund-fence.events-secret and the clock ({})",
+                    forged.getMessage());
             return ServerResponse.status(HttpStatus.UNAUTHORIZED).build();
         }
         if (OutboxJson.parseObject(body).get("data") instanceof Map<?, ?> data

@@ -2,7 +2,7 @@ package dev.refundfence.spring;
 
 import org.jspecify.annotations.Nullable;
 
-/** The starter cannot reach Refund Fence with the application's settings. The message names each property, and never a secret. */
+/** The application's settings for Refund Fence are missing or invalid. The message lists each affected property, but never a secret. */
 final class InvalidSettingsException extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;

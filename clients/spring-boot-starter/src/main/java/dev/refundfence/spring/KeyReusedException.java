@@ -1,8 +1,8 @@
 package dev.refundfence.spring;
 
 /**
- * A refund's key was used before for another payment, amount or provider fields, or a payment's id for another payment. That is a bug in the caller, and the
- * first request stays in effect.
+ * A refund key was reused with a different payment, amount or provider fields, or a payment ID was reused for a different payment. This
+ * indicates a bug in the caller. The first request stays in effect.
  */
 public final class KeyReusedException extends RuntimeException {
 

@@ -19,11 +19,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Knows whether a transaction manager has yet to commit this thread's connection to one {@code DataSource}. Thread-safe.
+ * Tracks whether this thread's connection to a {@code DataSource} is in a transaction that has not ended yet. Thread-safe.
  *
- * <p>Spring's {@code isActualTransactionActive} does not answer that. It is still true in an {@code afterCommit} callback, and it is true
- * in a transaction of another database. A write in those places is lost if the pool has auto-commit off. So this class observes the
- * transaction managers, and remembers each connection from its transaction's begin to its commit or rollback.
+ * <p>Spring's {@code isActualTransactionActive} is not enough. It is still true in an {@code afterCommit} callback, and in a transaction on
+ * another database. A write in those places is lost if the pool has auto-commit off. This class therefore observes the transaction
+ * managers, and tracks each connection from the start of its transaction to the commit or rollback.
  */
 final class OpenTransactions implements TransactionExecutionListener {
 

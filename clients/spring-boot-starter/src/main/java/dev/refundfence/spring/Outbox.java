@@ -22,10 +22,11 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * All SQL on the table {@code refund_outbox} in the application's database. A row is a payment registration or a refund request, which
- * background threads (the relay) send to Refund Fence. A row counts as delivered once Refund Fence has stored its request. One further row
- * holds the cursor in Refund Fence's feed of outcomes, so that one instance at a time reads the feed. Times come from the database's
- * clock, so that an instance with a wrong clock cannot hold rows back from the others. Thread-safe.
+ * All SQL for the table {@code refund_outbox} in the application's database. Each row is a payment registration or a refund request, which
+ * background threads (the relay) send to Refund Fence. A row is delivered once Refund Fence has stored its request.
+ *
+ * <p>One extra row holds the cursor of Refund Fence's outcome feed, so that only one instance reads the feed at a time. All times come from
+ * the database's clock, so an instance with a wrong clock cannot delay rows for other instances. Thread-safe.
  */
 final class Outbox {
 
@@ -43,8 +44,8 @@ final class Outbox {
             + " urgent = (urgent OR last_notified_outcome IS NOT NULL) WHERE kind = 'refund' AND name = ?";
 
     // A refund is not sent while its payment has an undelivered registration. That registration may raise the captured
-    // amount, or declare that an older system has already paid this very refund. A rejected registration blocks the
-    // refund too, because the payment's id may then name another payment.
+    // amount, or declare that an older system has already paid this refund. A rejected registration also blocks the
+    // refund, because the payment ID may then refer to a different payment.
     private static final String SELECT_NEXT_DUE_ROW = """
             SELECT kind, name, payment_id, body, traceparent, delivered, last_notified_outcome, attempt, waiting_since, created_at FROM refund_outbox o
             WHERE urgent = ? AND due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
@@ -67,7 +68,7 @@ final class Outbox {
      * A row that a relay thread has claimed, and may work on until the lease ends.
      *
      * @param name a refund's key, or a hash of a payment's body
-     * @param body the request as JSON; for the feed its cursor, which is empty at first
+     * @param body the request as JSON. In the feed's row, it is the cursor, which is initially empty
      * @param traceParent the trace in which the row was added; null if there was none
      * @param attempt the fencing token: an update applies only while the row still has this value
      * @param waitingFor how long the row has been undelivered or failing; zero if it is neither
@@ -110,7 +111,7 @@ final class Outbox {
         dialect = Dialect.of(String.valueOf(product));
     }
 
-    /** Creates a missing table if {@code mayCreate}, and otherwise throws for it. Then records which table the relay works on. */
+    /** Checks that the table exists, and creates it if {@code mayCreate} is true. Then records which table the relay uses. */
     void ensureAndLocateTable(boolean mayCreate) {
         var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
         if (!hasColumn("name")) {
@@ -138,7 +139,10 @@ final class Outbox {
             if (!hasColumn("name")) {
                 throw failed;
             }
-            LOG.warn("{} has failed, which is harmless only if another instance has run it", script.getPath(), failed);
+            LOG.warn(
+                    "{} failed; this is harmless only if another instance has already run the script",
+                    script.getPath(),
+                    failed);
         }
     }
 
@@ -170,16 +174,16 @@ final class Outbox {
     void requireTransactionOnRelayTable() {
         if (!transactions.isOpenOnThisThread()) {
             throw new IllegalTransactionStateException(
-                    "Refunds needs an open read-write transaction on the primary DataSource. Call it in the @Transactional method"
-                            + " that makes the decision. Give a @TransactionalEventListener the phase BEFORE_COMMIT."
+                    "Refunds needs an open read-write transaction on the primary DataSource. Call Refunds in the @Transactional method"
+                            + " that decides to refund. In a @TransactionalEventListener, use the phase BEFORE_COMMIT."
                             + " After a commit, use @Transactional(propagation = REQUIRES_NEW)."
-                            + " A JpaTransactionManager must know that DataSource");
+                            + " A JpaTransactionManager must be configured with that DataSource");
         }
         TableLocation here = currentTableLocation();
         if (!here.isSameTableAs(Objects.requireNonNull(relayTableLocation))) {
             throw new IllegalTransactionStateException("this transaction writes to " + here
                     + ", but refunds are sent only from refund_outbox in " + relayTableLocation
-                    + ". For a tenant with a database or schema of its own, use a RefundClient in place of Refunds");
+                    + ". For a tenant with its own database or schema, use a RefundClient instead of Refunds");
         }
     }
 
@@ -247,8 +251,8 @@ final class Outbox {
     }
 
     /**
-     * Takes a row that is due by {@code dueBy} (epoch ms), and hides it from other threads for {@code lease}; null if there is none. Urgent
-     * rows come first, and otherwise the one that has been due longest.
+     * Claims a row that is due by {@code dueBy} (epoch ms), and hides it from other threads for {@code lease}. Returns null if no row is
+     * due. Urgent rows come first, then the row that has been due longest.
      */
     @Nullable
     Claim claim(long dueBy, Duration lease) {
@@ -260,13 +264,14 @@ final class Outbox {
     }
 
     /**
-     * Otherwise a single refund would wait for its payment's registration, and that for 10,000 bulk refunds. The relay does this, and not
-     * the request, so that the application's transaction locks no further rows. Returns whether there was such a registration.
+     * Marks a registration as urgent if an urgent refund is waiting for it, and returns whether there was one. Otherwise that refund could
+     * be stuck behind 10,000 bulk refunds. The relay does this, so that the application's transaction does not lock additional rows.
      */
     private boolean makeAwaitedRegistrationsUrgent(long dueBy) {
         return inRelayTransaction(() -> {
             List<String> names = jdbc.queryForList(SELECT_REGISTRATIONS_THAT_HOLD_URGENT_REFUNDS, String.class, dueBy);
-            // A rejected registration is retried at once, so that the listeners learn why the new refund waits.
+            // A rejected registration is retried immediately, so that the listeners learn why the new refund is
+            // waiting.
             names.forEach(name -> jdbc.update(
                     "UPDATE refund_outbox SET urgent = TRUE, due_at = CASE WHEN rejected THEN 0 ELSE due_at END"
                             + " WHERE kind = 'payment' AND name = ?",
@@ -330,7 +335,8 @@ final class Outbox {
     /**
      * Records in the current transaction that the {@link RefundListener}s have received this rejection of a refund request.
      *
-     * @return false, with nothing written, if they have had this code last, or if the row has another {@code attempt} by now
+     * @return false, with nothing written, if this code was the last one that the listeners received, or if the row's {@code attempt} has
+     *     changed
      */
     boolean markRejectionNotified(String key, long attempt, String code) {
         return 1
@@ -401,22 +407,23 @@ final class Outbox {
     }
 
     /**
-     * Makes the refund's row due now. A thread that is working on it loses its claim, as it may have read an outdated status. If the listeners
-     * have had an outcome, the row becomes urgent, so that a late return does not wait behind 10,000 bulk refunds.
+     * Makes the refund's row due now. A thread that is working on the row loses its claim, because it may have read an outdated status. If
+     * the listeners have already received an outcome, the row becomes urgent, so that a returned refund does not wait behind 10,000 bulk
+     * refunds.
      */
     void makeDue(String key) {
         inRelayTransaction(() -> jdbc.update(MAKE_REFUND_DUE, now(), key));
     }
 
-    /** As {@link #makeDue}, unless the listeners have received this outcome last. */
+    /** Like {@link #makeDue}, unless this is the last outcome that the listeners received. */
     void makeDueUnlessNotified(String key, String outcome) {
         inRelayTransaction(() ->
                 jdbc.update(MAKE_REFUND_DUE + " AND COALESCE(last_notified_outcome, '') <> ?", now(), key, outcome));
     }
 
     /**
-     * Makes every delivered refund due that is not finished, and voids its claim. Each page is a transaction of its own, and renews the claim
-     * on the feed. Stops once that claim is lost, because the next reader of the feed gets the same gap.
+     * Makes every refund that is still being watched due now, and invalidates its claim. Each page runs in its own transaction, and renews
+     * the claim on the feed. Stops if that claim is lost, because the next reader of the feed sees the same gap.
      */
     void makeWatchedRefundsDue(Claim feed) {
         long now = now();
@@ -458,7 +465,7 @@ final class Outbox {
                 : 0);
     }
 
-    /** Stores how far the feed is read and when to read on, unless its row was claimed again since this claim. */
+    /** Stores the feed's cursor and the time of the next read, unless the row was claimed again since this claim. */
     void advanceFeed(Claim claim, String cursor, Duration dueIn) {
         inRelayTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET body = ?, problem = NULL, waiting_since = NULL, due_at = ?"
@@ -470,7 +477,9 @@ final class Outbox {
                 claim.attempt()));
     }
 
-    /** Sets {@code due_at} of every unfinished row to 0, so that {@code claim(0, ...)} takes each once. Current claims become void. */
+    /**
+     * Sets {@code due_at} of every unfinished row to 0, so that {@code claim(0, ...)} returns each row once. Invalidates current claims.
+     */
     void makeAllDue() {
         inRelayTransaction(() ->
                 jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
@@ -480,8 +489,8 @@ final class Outbox {
      * Deletes the rows of payments and succeeded refunds that have been finished for {@code retention}. Refund Fence still knows their
      * keys.
      *
-     * <p>The rows of other refunds stay. Example: a refund of 30.00 has failed, and a {@link RefundListener} has paid it under a new key.
-     * Without the row, a replay of the old request would call that listener again, and 60.00 would be paid.
+     * <p>The rows of other refunds are kept. For example, a refund of 30.00 fails, and a {@link RefundListener} pays it with a new key.
+     * Without the old row, a replay of the old request would call that listener again, and 60.00 would be paid.
      */
     void prunePaymentsAndPaidRefunds(Duration retention) {
         inRelayTransaction(() -> jdbc.update(

@@ -6,12 +6,12 @@ import java.util.Map;
 import org.springframework.dao.DataAccessException;
 
 /**
- * The outbox's entry in the health endpoint. It is never {@code DOWN}, because the application must stay in service whatever is wrong with
- * its refunds. Every problem is {@code UNDELIVERED}, which Spring Boot leaves out of the overall status.
+ * The outbox's entry in the health endpoint. It is never {@code DOWN}, because a problem with refunds must not take the application out of
+ * service. Every problem is reported as {@code UNDELIVERED}, which Spring Boot ignores in the overall status.
  */
 record OutboxHealth(String status, Map<String, Object> details) {
 
-    /** An outbox row that waits longer is reported even without an error, because no error is recorded if no thread sends the rows. */
+    /** A row that waits longer than this is reported even without an error, because no error is recorded when the relay is not running. */
     private static final Duration LONGEST_NORMAL_WAIT = Duration.ofMinutes(5);
 
     static OutboxHealth of(Outbox outbox) {

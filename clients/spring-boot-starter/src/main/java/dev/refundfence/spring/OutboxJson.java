@@ -137,7 +137,7 @@ final class OutboxJson {
             return JSON.std.mapFrom(json);
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "it is no JSON object (" + e.getClass().getSimpleName() + ")");
+                    "expected a JSON object (" + e.getClass().getSimpleName() + ")");
         }
     }
 }

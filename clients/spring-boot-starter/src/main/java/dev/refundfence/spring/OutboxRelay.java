@@ -13,8 +13,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * The background threads that send the outbox's rows to Refund Fence, learn their outcomes and call the listeners. Every
- * instance of the application runs one relay, and the relays share the rows. Thread-safe.
+ * The background threads that send the outbox's rows to Refund Fence, poll for outcomes and call the listeners. Every instance of the
+ * application runs one relay, and the relays share the work. Thread-safe.
  */
 public final class OutboxRelay implements SmartLifecycle {
 
@@ -36,9 +36,9 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /**
-     * For tests: on this thread, and outside any transaction, sends or polls every unfinished row once, whether it is due or not. It
-     * returns when the listeners have run. Nothing else may work on the rows, so use {@code @AutoConfigureFakeRefundClient}
-     * or set {@code refund-fence.outbox.threads=0}.
+     * For tests: sends or polls every unfinished row once, whether or not it is due, and returns after the listeners have run. Runs on the
+     * calling thread, which must not be in a transaction. No background thread may process the rows, so use
+     * {@code @AutoConfigureFakeRefundClient} or set {@code refund-fence.outbox.threads=0}.
      */
     public void drain() {
         outbox.makeAllDue();
@@ -49,8 +49,8 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /**
-     * Makes the relay process the refund with this key now: it retries a request that is waiting, or else reads the refund's status. An
-     * unknown key does nothing. Call it outside any transaction.
+     * Makes the relay process the refund with this key now. It retries the request if that is undelivered, and otherwise reads the refund's
+     * status. Does nothing for an unknown key. Call this method outside a transaction.
      */
     public void recheck(String key) {
         outbox.makeDue(key);
@@ -88,8 +88,8 @@ public final class OutboxRelay implements SmartLifecycle {
         try {
             while (!pool.isShutdown()) {
                 runLoggingFailures(() -> {
-                    // The table's location is read anew each time, because a failover or a rotation of credentials can
-                    // change the database's server or login.
+                    // Read the table's location again each time, because a failover or a credential rotation can change
+                    // the database's server or login.
                     outbox.locateRelayTable();
                     outbox.addFeedIfMissing();
                     outbox.prunePaymentsAndPaidRefunds(settings.retention());
@@ -134,7 +134,7 @@ public final class OutboxRelay implements SmartLifecycle {
             pool.shutdownNow();
             try {
                 if (!pool.awaitTermination(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    LOG.warn("A refund listener still runs after {} s", STOP_TIMEOUT_SECONDS);
+                    LOG.warn("A refund listener is still running {} s after shutdown started", STOP_TIMEOUT_SECONDS);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -27,7 +27,7 @@ final class RefundClients {
 
     private RefundClients() {}
 
-    /** Throws {@link InvalidSettingsException}, with the properties and the fix, if any is missing or malformed. */
+    /** Creates the client. Throws {@link InvalidSettingsException} if a property is missing or malformed. */
     static RefundClient create(RefundFenceProperties settings, ApplicationContext application) {
         List<String> missing = new ArrayList<>();
         String url = require(settings.url(), "refund-fence.url", "the HTTP address of Refund Fence", missing);
@@ -54,7 +54,9 @@ final class RefundClients {
         }
     }
 
-    /** Returns the value. If it is not set, adds a sentence to {@code missing}, so that one failed start names all such properties. */
+    /**
+     * Returns the value. If it is not set, adds a message to {@code missing}, so that one failed startup reports all missing properties.
+     */
     private static String require(@Nullable String value, String property, String meaning, List<String> missing) {
         if (value == null || value.isBlank()) {
             missing.add("Set " + property + " to " + meaning + ".");
@@ -67,7 +69,7 @@ final class RefundClients {
         return value;
     }
 
-    /** A class of its own, so that an application without Temporal's SDK never loads it. */
+    /** A separate class, so that an application without Temporal's SDK never loads it. */
     private static final class ThroughTemporal {
 
         static RefundClient create(
@@ -88,8 +90,8 @@ final class RefundClients {
                     .build();
             WorkflowClient temporal = WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options);
             var client = new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
-            // Only logs, in the background, because the application must be able to start before Refund Fence or
-            // Temporal.
+            // Check in the background and only log the result, because the application must be able to start before
+            // Refund Fence or Temporal.
             var check = new Thread(
                     () -> client.checkNamespace()
                             .ifPresent(problem -> LOG.error("Refunds cannot be requested: {}", problem)),

@@ -109,7 +109,7 @@ public final class RefundFenceAutoConfiguration {
                 Gauge.builder(
                                 "refund.outbox.longest.wait",
                                 () -> outbox.backlog().longestWait().toSeconds())
-                        .description("How long the oldest of them has waited")
+                        .description("How long the oldest undelivered or failing outbox row has waited")
                         .baseUnit("seconds")
                         .register(registry);
             };

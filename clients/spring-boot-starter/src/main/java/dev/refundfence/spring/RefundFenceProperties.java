@@ -6,19 +6,19 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). Those for reaching the refund service are not read if
- * there is a {@code RefundClient} bean.
+ * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). The connection settings are ignored if the application defines
+ * its own {@code RefundClient} bean.
  *
- * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
- * @param url Required. The HTTP address of Refund Fence, such as {@code https://refunds.example}.
- * @param caller Required. This application's caller name at the refund service.
+ * @param enabled Whether the starter is enabled. If false, it creates no beans or table, and sends nothing.
+ * @param url Required. The URL of Refund Fence, such as {@code https://refunds.example}.
+ * @param caller Required. This application's caller name in Refund Fence.
  * @param secret Required. This caller's signing secret.
- * @param transport How refunds are requested: {@code http}, or {@code temporal} to start their workflows with the application's
- *     {@code WorkflowClient} bean. Registration, status, outcomes and cancellation always use HTTP.
- * @param timeout How long one call may take, retries included.
- * @param temporal read only with the transport {@code temporal}
- * @param eventsSecret The secret that signs the service's event webhooks. With it and Spring MVC, {@code POST /refund-fence/events}
- *     receives them. Exempt that path from your login and CSRF check.
+ * @param transport How refunds are requested: {@code http}, or {@code temporal} to start workflows with your {@code WorkflowClient} bean.
+ *     All other calls use HTTP.
+ * @param timeout The time limit for one call, including retries.
+ * @param temporal Used only with the {@code temporal} transport.
+ * @param eventsSecret The secret that signs Refund Fence's event webhooks. If it is set and Spring MVC is present,
+ *     {@code POST /refund-fence/events} receives the webhooks. Exempt that path from your login and CSRF checks.
  */
 @ConfigurationProperties("refund-fence")
 record RefundFenceProperties(
@@ -41,23 +41,23 @@ record RefundFenceProperties(
     /**
      * The settings for reaching Refund Fence through Temporal.
      *
-     * @param namespace The namespace of the refund workers. By default it is that of the application's {@code WorkflowClient}.
+     * @param namespace The namespace of the refund workers. Defaults to the namespace of the application's {@code WorkflowClient}.
      */
     record Temporal(@Nullable String namespace) {}
 
     /**
      * The outbox and its relay.
      *
-     * @param threads How many rows this instance works on at once. Set 0 in a process that shares the table but has no
-     *     listeners: then only another instance or {@code OutboxRelay.drain} works on them. All that share the table
-     *     need the same caller name.
-     * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer than three times
+     * @param threads How many rows this instance processes concurrently. Set 0 in a process that shares the table but has no listeners. The
+     *     rows are then processed only by other instances or by {@code OutboxRelay.drain}. All processes that share the table must use the
+     *     same caller name.
+     * @param lease How long other instances skip a claimed row, which is also the delay after a crash. Keep it longer than three times
      *     {@code refund-fence.timeout}.
-     * @param watchFor The age at which a closed refund's status is read a last time. Until then it is also read after a gap in
-     *     the feed of outcomes.
-     * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer watched, is kept.
-     *     The rows of other refunds are never deleted.
-     * @param createTable Whether the table {@code refund_outbox} is created at startup if it is missing.
+     * @param watchFor The age at which a finished refund's status is read for the last time. Until then, the status is also read after a
+     *     gap in the outcome feed.
+     * @param retention How long to keep the rows of delivered payments, and of succeeded refunds that are no longer watched. The rows of
+     *     other refunds are never deleted.
+     * @param createTable Whether to create the {@code refund_outbox} table at startup.
      */
     record OutboxSettings(
             @DefaultValue("4") int threads,

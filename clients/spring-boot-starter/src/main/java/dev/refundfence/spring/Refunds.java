@@ -12,19 +12,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Requests refunds inside the application's own transaction (docs/how-to/spring-boot.md). Each call only writes a row to an outbox table,
- * so it works while Refund Fence is down. Background threads (the relay) send the request after the commit, even after a crash, and never
- * after a rollback. {@link RefundListener}s receive the outcome.
+ * so it works while Refund Fence is down. Background threads (the relay) send the request after the commit, even if the application crashes
+ * in between. Nothing is sent after a rollback. {@link RefundListener}s receive the outcome.
  *
- * <p>Each method throws {@link IllegalTransactionStateException} before it writes, unless an open read-write transaction holds a connection
- * to the table that the relay reads. So it throws after the commit, in a transaction of another database, and for a tenant with a table of
- * its own. It throws {@link IllegalArgumentException} for a malformed request.
+ * <p>Each method requires an open read-write transaction on the database that holds the outbox table. Otherwise it throws
+ * {@link IllegalTransactionStateException} before writing. That happens after a commit, in a transaction on another database, and for a
+ * tenant that has its own outbox table. A malformed request throws {@link IllegalArgumentException}.
  *
- * <p>To cancel a refund, call {@code RefundClient.cancel}. That is safe while its request still waits in the outbox: the request is then
+ * <p>To cancel a refund, call {@code RefundClient.cancel}. That is safe even if the request is still in the outbox. The refund is then
  * stored as cancelled, and the listeners receive that outcome.
  *
- * <p>A repeat with the same values does nothing. A refund's key may be reused with other values only if Refund Fence has rejected the first
- * request as invalid. Once a row is deleted ({@code refund-fence.outbox.retention}), only Refund Fence recognises a repeat, and it still
- * pays nothing twice. Thread-safe.
+ * <p>Repeating a call with the same values does nothing. A key can be reused with different values only if Refund Fence rejected the first
+ * request as invalid. After a row is deleted ({@code refund-fence.outbox.retention}), Refund Fence still recognizes a repeat, and does not
+ * pay twice. Thread-safe.
  */
 public final class Refunds {
 
@@ -37,11 +37,11 @@ public final class Refunds {
     }
 
     /**
-     * Registers a captured payment, a further capture of it, or more refunds of it that other systems have made ("earlier refunds"). No
-     * refund of the payment is sent until Refund Fence has received all its committed registrations. A registration that the service has
-     * rejected is replaced by this one.
+     * Registers a captured payment. Call it again to register an additional capture, or more refunds that other systems have made ("earlier
+     * refunds"). No refund of the payment is sent until Refund Fence has received all committed registrations of that payment. A new
+     * registration replaces one that Refund Fence rejected.
      *
-     * @throws KeyReusedException if this id was registered for another payment at the provider, or in another currency
+     * @throws KeyReusedException if this ID was registered for a different provider payment or in a different currency
      */
     public void register(NewPayment payment) {
         outbox.requireTransactionOnRelayTable();
@@ -69,8 +69,10 @@ public final class Refunds {
     }
 
     /**
-     * Whether the new registration may replace the rejected one: it must differ, and list refunds of other systems if the rejected one does.
-     * Example: a registration says that an old system has paid 30.00 under the key return-1, and is rejected for a wrong date. If a
+     * Whether the new registration may replace the rejected one. It must be different, and must list earlier refunds if the rejected one
+     * does.
+     *
+     * <p>For example, a registration says that an old system paid 30.00 with the key return-1, and is rejected for a wrong date. If a
      * registration without that refund replaced it, a request with the key return-1 would pay the 30.00 again.
      */
     private static boolean mayReplaceRejected(NewPayment payment, NewPayment rejected) {
@@ -79,31 +81,32 @@ public final class Refunds {
                         || rejected.earlierRefunds().isEmpty());
     }
 
-    /** As {@link #request(NewRefund)}, without reason and metadata. */
+    /** Like {@link #request(NewRefund)}, without a reason or metadata. */
     public void request(String key, String paymentId, Money amount) {
         request(new NewRefund(key, paymentId, amount));
     }
 
     /**
-     * Requests a refund. Its {@link NewRefund#payment}, if set, is registered when the request is sent. It overtakes
-     * waiting rows unless it is {@link NewRefund#asBulk bulk}.
+     * Requests a refund. Its {@link NewRefund#payment}, if set, is registered when the request is sent. The request takes priority over
+     * other waiting rows unless it is {@link NewRefund#asBulk bulk}.
      *
-     * @throws KeyReusedException if the key was used for another payment or amount, or with other provider fields
+     * @throws KeyReusedException if the key was already used with a different payment, amount or provider fields
      */
     public void request(NewRefund refund) {
         NewRefund stored = OutboxJson.parseRefund(addRowAndWakeRelay(
                 Outbox.KIND_REFUND, refund.key(), refund.paymentId(), OutboxJson.toJson(refund), !refund.bulk()));
         if (!stored.hasSamePaymentAndAmount(refund) || !stored.providerFields().equals(refund.providerFields())) {
-            throw new KeyReusedException("this is " + refund + ", but its key already names " + stored
-                    + ", which may be paid; a repeat needs the same payment, amount and provider fields");
+            throw new KeyReusedException(
+                    "cannot request " + refund + ", because its key was already used for " + stored
+                            + ", which may have been paid. A repeated request must have the same payment, amount and provider fields");
         }
         // The refund's row keeps the first request. If this repeat adds a payment, or more refunds made by other
         // systems, they are stored as a separate payment registration.
-        NewPayment carried = refund.payment();
-        if (carried != null
+        NewPayment included = refund.payment();
+        if (included != null
                 && (stored.payment() == null
-                        || !stored.payment().earlierRefunds().containsAll(carried.earlierRefunds()))) {
-            register(carried);
+                        || !stored.payment().earlierRefunds().containsAll(included.earlierRefunds()))) {
+            register(included);
         }
     }
 

@@ -11,7 +11,7 @@ import java.sql.Statement;
  * {@code DataSource}, so it does not matter how the application routes its tenants or which proxies hide the routing.
  *
  * @param schema the name of the table's database and schema
- * @param server identifies the server that answers
+ * @param server identifies the database server
  * @param login the JDBC URL and the user; may contain a password
  */
 record TableLocation(String schema, String server, String login) {

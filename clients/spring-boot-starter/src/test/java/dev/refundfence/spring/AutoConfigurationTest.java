@@ -35,7 +35,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The starter behaves like other starters. */
+/** Tests the starter's auto-configuration and its startup errors. */
 class AutoConfigurationTest {
 
     private final ApplicationContextRunner shop = new ApplicationContextRunner()
@@ -51,13 +51,13 @@ class AutoConfigurationTest {
                     .setTarget("127.0.0.1:1")
                     .addApiKey(() -> {
                         throw Status.UNAUTHENTICATED
-                                .withDescription("the shop's API key was asked for")
+                                .withDescription("the shop's API key was requested")
                                 .asRuntimeException();
                     })
                     .build());
 
     @Test
-    void switched_off_it_has_no_beans_and_creates_no_table() {
+    void disabled_starter_creates_no_beans_or_table() {
         shop.withPropertyValues("refund-fence.enabled=false").run(context -> {
             assertThat(context).doesNotHaveBean(Refunds.class).doesNotHaveBean(OutboxRelay.class);
             assertThat(new JdbcTemplate(context.getBean(DataSource.class)).queryForList("SHOW TABLES"))
@@ -66,7 +66,7 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void client_bean_needs_no_properties() {
+    void custom_client_bean_needs_no_properties() {
         shop.withBean(FakeRefundClient.class)
                 .withPropertyValues("refund-fence.url=${UNSET}", "refund-fence.transport=temporal")
                 .run(context -> assertThat(context).hasSingleBean(Refunds.class));
@@ -87,7 +87,7 @@ class AutoConfigurationTest {
                 .run(context -> assertThatThrownBy(
                                 () -> context.getBean(RefundClient.class).request(refund))
                         .isInstanceOf(NoResponseException.class)
-                        .hasStackTraceContaining("the shop's API key was asked for"));
+                        .hasStackTraceContaining("the shop's API key was requested"));
     }
 
     @ParameterizedTest
@@ -96,7 +96,7 @@ class AutoConfigurationTest {
             caller=           | Set refund-fence.caller to
             secret=           | Set refund-fence.secret to
             url=${UNSET}      | refund-fence.url refers to ${UNSET}, which is not set
-            url=refunds:8080  | the address must be like https://host:port
+            url=refunds:8080  | the address must look like https://host:port
             """)
     void bad_property_fails_startup(String property, String message) {
         for (String transport : List.of("http", "temporal")) {
@@ -122,7 +122,7 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void temporal_transport_names_what_it_lacks() {
+    void temporal_transport_reports_missing_workflow_client() {
         ApplicationContextRunner temporal = configured().withPropertyValues("refund-fence.transport=temporal");
 
         temporal.run(context -> assertThat(context)
@@ -133,7 +133,7 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void the_shop_starts_and_stays_in_service_while_refund_fence_cannot_be_reached() {
+    void application_stays_up_while_refund_fence_is_unreachable() {
         configured().withPropertyValues("refund-fence.timeout=50ms").run(context -> {
             context.getBean(Outbox.class).addFeedIfMissing();
             context.getBean(OutboxRelay.class).drain();
@@ -157,9 +157,12 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void an_editor_finds_the_settings_with_their_descriptions() {
+    void configuration_metadata_describes_the_settings() {
         assertThat(Path.of("target/classes/META-INF/spring-configuration-metadata.json"))
                 .content()
-                .contains("\"refund-fence.enabled\"", "\"refund-fence.outbox.retention\"", "Whether the starter is on");
+                .contains(
+                        "\"refund-fence.enabled\"",
+                        "\"refund-fence.outbox.retention\"",
+                        "Whether the starter is enabled");
     }
 }

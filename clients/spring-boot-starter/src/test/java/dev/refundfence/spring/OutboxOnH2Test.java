@@ -3,7 +3,7 @@ package dev.refundfence.spring;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** H2 is where a shop's own tests run. */
+/** Runs the outbox tests on H2, which applications use in their own tests. */
 @Tag("slow")
 class OutboxOnH2Test extends OutboxSuite {
 

@@ -25,7 +25,7 @@ class OutboxOnMysqlTest extends OutboxSuite {
     }
 
     @Test
-    void a_claim_reads_few_rows_however_many_bulk_refunds_and_registrations_wait() {
+    void claim_reads_few_rows_despite_large_backlog() {
         List<String> login = database();
         try (var connection = new SingleConnectionDataSource(login.get(0), login.get(1), login.get(2), true)) {
             var jdbc = new JdbcTemplate(connection);
@@ -45,9 +45,9 @@ class OutboxOnMysqlTest extends OutboxSuite {
         }
     }
 
-    /** This session's clock stands in 2001, so the instance's clock is decades ahead. */
+    /** The database session's clock is fixed in 2001, so the instance's clock is decades ahead. */
     @Test
-    void an_instance_with_a_fast_clock_neither_takes_a_row_early_nor_postpones_it() {
+    void retries_use_database_clock_not_instance_clock() {
         List<String> login = database();
         try (var connection = new SingleConnectionDataSource(login.get(0), login.get(1), login.get(2), true)) {
             var jdbc = new JdbcTemplate(connection);

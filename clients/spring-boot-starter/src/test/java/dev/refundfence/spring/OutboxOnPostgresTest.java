@@ -24,7 +24,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.FileSystemUtils;
 
-/** Runs where PostgreSQL's programs are on the {@code PATH}, or where Debian puts them. */
+/** Runs only if PostgreSQL's programs are on the {@code PATH} or in Debian's default location. */
 @Tag("service")
 @Tag("slow")
 class OutboxOnPostgresTest extends OutboxSuite {
@@ -82,7 +82,7 @@ class OutboxOnPostgresTest extends OutboxSuite {
     }
 
     @Test
-    void tenants_may_share_the_table_through_their_search_path_but_may_not_have_their_own() {
+    void tenants_must_share_one_outbox_table() {
         JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
         jdbc.execute("CREATE SCHEMA sharing");
         jdbc.execute("CREATE SCHEMA apart CREATE TABLE refund_outbox (LIKE public.refund_outbox INCLUDING ALL)");

@@ -53,7 +53,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A shop with the starter and a real database, in front of the fake refund service. */
+/** Tests the outbox in a Spring Boot application, with a real database and the fake Refund Fence. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 abstract class OutboxSuite {
@@ -103,7 +103,7 @@ abstract class OutboxSuite {
         RefundListener listener = new RefundListener() {
             @Override
             public void onOutcome(Refund refund) {
-                jdbc.update("INSERT INTO heard (what) VALUES (?)", refund.key() + " " + refund.state());
+                jdbc.update("INSERT INTO notified (what) VALUES (?)", refund.key() + " " + refund.state());
                 inListener.accept(refund);
                 calls.add(refund);
             }
@@ -144,13 +144,13 @@ abstract class OutboxSuite {
         relay = shop.getBean(OutboxRelay.class);
         jdbc = shop.getBean(JdbcTemplate.class);
         transaction = shop.getBean(TransactionTemplate.class);
-        jdbc.execute("CREATE TABLE heard (id SERIAL, what VARCHAR(200))");
+        jdbc.execute("CREATE TABLE notified (id SERIAL, what VARCHAR(200))");
     }
 
     @BeforeEach
     void empty() {
         jdbc.update("DELETE FROM refund_outbox");
-        jdbc.update("DELETE FROM heard");
+        jdbc.update("DELETE FROM notified");
         calls.clear();
         requests.clear();
         service = new FakeRefundClient();
@@ -170,7 +170,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_committed_refund_is_paid_and_heard_once_and_one_that_is_rolled_back_is_not() {
+    void refund_is_paid_only_if_transaction_commits() {
         var request = new NewRefund("kept", "pay", euros(30), "for Müller 😀", Map.of("ticket", "7")).asBulk();
         commit(() -> refunds.request(request));
         commit(() -> refunds.request("kept", "pay", euros(30)));
@@ -183,13 +183,13 @@ abstract class OutboxSuite {
         relay.drain();
 
         assertThat(service.paidRefunds()).containsExactly(request);
-        assertThat(heard()).containsExactly("kept SUCCEEDED");
+        assertThat(notified()).containsExactly("kept SUCCEEDED");
         assertThat(calls.remove().paidAmount()).isEqualTo(euros(30));
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
     }
 
     @Test
-    void refund_is_delivered_in_the_trace_that_decided_it() {
+    void refund_is_sent_in_its_original_trace() {
         String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
         TraceParent.runIn(trace, () -> commit(() -> refunds.request("traced", "pay", euros(30))));
 
@@ -199,7 +199,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void outside_a_transaction_that_writes_nothing_is_decided() {
+    void request_requires_a_read_write_transaction() {
         var reading = new TransactionTemplate(transaction.getTransactionManager());
         reading.setReadOnly(true);
 
@@ -210,7 +210,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_key_that_is_reused_with_other_values_fails_the_transaction_even_if_its_snapshot_is_older() {
+    void reused_key_is_detected_across_concurrent_transactions() {
         assertThatThrownBy(() -> commit(() -> {
                     jdbc.queryForList("SELECT name FROM refund_outbox");
                     CompletableFuture.runAsync(() -> request("key", 30)).join();
@@ -227,7 +227,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void refunds_wait_visibly_while_the_service_is_down_and_a_lost_response_pays_once() {
+    void refunds_are_paid_once_after_service_outage() {
         relay.drain();
         service.setServiceDown(true);
         request("one", 30);
@@ -244,7 +244,7 @@ abstract class OutboxSuite {
         relay.drain();
 
         assertThat(service.paidRefunds()).hasSize(2);
-        assertThat(heard()).containsExactlyInAnyOrder("one SUCCEEDED", "two SUCCEEDED");
+        assertThat(notified()).containsExactlyInAnyOrder("one SUCCEEDED", "two SUCCEEDED");
         service.setServiceDown(true);
         relay.drain();
         assertThat(meters.get("refund.outbox.waiting").gauge().value())
@@ -253,22 +253,22 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_wrong_secret_or_clock_is_visible_leaves_the_shop_in_service_and_loses_nothing() {
+    void rejected_credentials_show_in_health_until_fixed() {
         service.rejectCredentials(true);
         request("one", 30);
         relay.drain();
         assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
-        assertThat(problems()).asString().contains("rejects the signature");
+        assertThat(problems()).asString().contains("rejected the signature");
 
         service.rejectCredentials(false);
         relay.drain();
 
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED");
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
     }
 
     @Test
-    void an_outbox_that_cannot_be_read_leaves_the_shop_in_service() {
+    void unreadable_outbox_does_not_take_application_down() {
         jdbc.execute("ALTER TABLE refund_outbox RENAME TO elsewhere");
         try {
             assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
@@ -278,14 +278,14 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_single_refund_and_the_registration_that_it_waits_for_overtake_bulk_refunds() {
+    void single_refund_is_sent_before_bulk_refunds() {
         for (String id : List.of("bulk-1", "bulk-2", "bulk-3")) {
             commit(() -> {
                 refunds.register(new NewPayment(id, "stripe", "pi_" + id, euros(100)));
                 refunds.request(new NewRefund(id, id, euros(10)).asBulk());
             });
         }
-        pass(Duration.ofSeconds(1));
+        advanceTime(Duration.ofSeconds(1));
         commit(() -> {
             refunds.register(new NewPayment("new", "stripe", "pi_new", euros(100)));
             refunds.request("single", "new", euros(10));
@@ -298,42 +298,42 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_refund_that_is_paid_at_once_takes_three_requests_in_its_life() {
+    void immediately_paid_refund_needs_three_api_calls() {
         relay.drain();
         requests.clear();
         request("one", 30);
 
-        liveFor(Duration.ofDays(400));
+        runRelayFor(Duration.ofDays(400));
 
         assertThat(requests.size()).as("%s", requests).isEqualTo(3);
     }
 
     @Test
-    void a_refund_that_is_open_for_a_day_takes_few_requests() {
+    void refund_in_review_is_rarely_polled() {
         relay.drain();
         requests.clear();
         service.sendToReview("one");
         request("one", 30);
 
-        liveFor(Duration.ofDays(1));
+        runRelayFor(Duration.ofDays(1));
 
         assertThat(requests.size()).isBetween(2, 8);
     }
 
     @Test
-    void the_feed_reports_late_outcomes_and_costs_a_request_only_for_a_refund_that_has_one() {
+    void outcome_feed_triggers_reads_only_for_changed_refunds() {
         startFeed();
         service.sendToReview("decided");
         List.of("returned", "decided", "unchanged").forEach(key -> request(key, 10));
         processDueRows();
-        pass(Duration.ofDays(40));
+        advanceTime(Duration.ofDays(40));
         processDueRows();
         calls.clear();
         service.returnRefund("returned");
         service.succeed("decided");
         requests.clear();
 
-        pass(Duration.ofMinutes(1));
+        advanceTime(Duration.ofMinutes(1));
         processDueRows();
 
         assertThat(calls)
@@ -343,51 +343,51 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void an_outcome_that_the_listeners_have_had_is_not_read_again_when_the_feed_lists_it() {
+    void already_reported_outcome_is_not_read_again() {
         startFeed();
         request("one", 30);
         processDueRows();
         requests.clear();
 
-        pass(Duration.ofMinutes(1));
+        advanceTime(Duration.ofMinutes(1));
         processDueRows();
 
         assertThat(requests).containsOnly("outcomes");
     }
 
     @Test
-    void a_feed_that_fails_is_visible_and_its_outcomes_are_heard_afterwards() {
+    void outcomes_are_reported_after_feed_recovers() {
         startFeed();
         request("one", 30);
         processDueRows();
         service.returnRefund("one");
         service.rejectCredentials(true);
-        pass(Duration.ofMinutes(1));
+        advanceTime(Duration.ofMinutes(1));
         processDueRows();
-        assertThat(problems()).singleElement().asString().contains("feed outcomes", "rejects the signature");
+        assertThat(problems()).singleElement().asString().contains("feed outcomes", "rejected the signature");
 
         service.rejectCredentials(false);
         service.loseNextResponse();
-        liveFor(Duration.ofMinutes(6));
+        runRelayFor(Duration.ofMinutes(6));
 
-        assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED");
+        assertThat(notified()).containsExactly("one SUCCEEDED", "one RETURNED");
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
     }
 
     @Test
-    void after_a_gap_in_the_feed_each_watched_refund_is_read_again_but_after_new_single_refunds() {
+    void feed_gap_rechecks_old_refunds_after_new_ones() {
         request("one", 30);
         processDueRows();
         service.returnRefund("one");
         Outbox outbox = shop.getBean(Outbox.class);
         outbox.addFeedIfMissing();
         shop.getBean(Delivery.class).processRow(outbox.claim(Long.MAX_VALUE, Duration.ZERO));
-        pass(Duration.ofSeconds(1));
+        advanceTime(Duration.ofSeconds(1));
         request("two", 30);
 
         processDueRows();
 
-        assertThat(heard()).containsExactly("one SUCCEEDED", "two SUCCEEDED", "one RETURNED");
+        assertThat(notified()).containsExactly("one SUCCEEDED", "two SUCCEEDED", "one RETURNED");
     }
 
     @Test
@@ -402,7 +402,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void the_time_does_not_depend_on_the_sessions_time_zone() {
+    void database_time_ignores_session_time_zone() {
         commit(() -> {
             jdbc.execute(isMysql() ? "SET time_zone = '+05:00'" : "SET TIME ZONE '+05:00'");
 
@@ -414,13 +414,13 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_late_return_overtakes_bulk_refunds_even_if_its_first_read_gets_no_answer() {
+    void returned_refund_is_reported_before_bulk_refunds() {
         startFeed();
         request("one", 30);
         processDueRows();
         service.returnRefund("one");
         commit(() -> refunds.request(new NewRefund("bulk", "pay", euros(10)).asBulk()));
-        pass(Duration.ofMinutes(1));
+        advanceTime(Duration.ofMinutes(1));
         Outbox outbox = shop.getBean(Outbox.class);
         Delivery delivery = shop.getBean(Delivery.class);
         delivery.processRow(outbox.claim(outbox.now(), Duration.ZERO));
@@ -428,16 +428,16 @@ abstract class OutboxSuite {
         assertThat(afterFeed.name()).isEqualTo("one");
         service.loseNextResponse();
         delivery.processRow(afterFeed);
-        pass(Duration.ofMinutes(1));
+        advanceTime(Duration.ofMinutes(1));
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'feed'");
 
         processDueRows();
 
-        assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED", "bulk SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED", "one RETURNED", "bulk SUCCEEDED");
     }
 
     @Test
-    void a_gap_reaches_the_watched_refunds_of_every_page() {
+    void feed_gap_rechecks_refunds_beyond_first_page() {
         jdbc.update("INSERT INTO refund_outbox (kind, name, payment_id, body, delivered, created_at, due_at) VALUES "
                 + IntStream.range(0, 1_001)
                         .mapToObj(i -> "('refund', 'r%d', 'pay', '', TRUE, 0, %d)".formatted(i, Long.MAX_VALUE))
@@ -452,11 +452,11 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void every_outcome_is_heard_late_ones_too_and_a_review_is_none() {
+    void listener_receives_every_change_of_final_state() {
         service.sendToReview("one");
         request("one", 30);
         relay.drain();
-        assertThat(heard()).isEmpty();
+        assertThat(notified()).isEmpty();
 
         for (Consumer<String> change :
                 List.<Consumer<String>>of(service::succeed, service::returnRefund, service::payAnotherWay)) {
@@ -464,22 +464,22 @@ abstract class OutboxSuite {
             relay.drain();
         }
 
-        assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED", "one PAID_ANOTHER_WAY");
+        assertThat(notified()).containsExactly("one SUCCEEDED", "one RETURNED", "one PAID_ANOTHER_WAY");
     }
 
     @Test
-    void a_refund_can_be_cancelled_while_it_waits_in_the_outbox() {
+    void refund_can_be_cancelled_while_in_outbox() {
         request("one", 30);
 
         assertThat(service.cancel("one")).isEqualTo(Cancellation.CANCELLED);
         relay.drain();
 
-        assertThat(heard()).containsExactly("one CANCELLED");
+        assertThat(notified()).containsExactly("one CANCELLED");
         assertThat(service.paidRefunds()).isEmpty();
     }
 
     @Test
-    void a_stored_rejection_is_heard_as_failed_and_any_other_is_a_problem() {
+    void only_stored_rejection_is_reported_as_failed_refund() {
         request("too-much", 101);
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));
@@ -501,13 +501,13 @@ abstract class OutboxSuite {
         relay.drain();
         service.register(new NewPayment("late", "stripe", "pi_late", euros(100)));
         relay.drain();
-        assertThat(heard()).isEmpty();
+        assertThat(notified()).isEmpty();
 
         commit(() -> refunds.request("one", "late", euros(30)));
         relay.drain();
 
         assertThat(rejections).containsExactly("one payment_unknown", "one currency_mismatch");
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED");
     }
 
     @Test
@@ -523,7 +523,7 @@ abstract class OutboxSuite {
         processDueRows();
 
         assertThat(rejections).containsExactly("one currency_mismatch");
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED");
     }
 
     @Test
@@ -541,7 +541,7 @@ abstract class OutboxSuite {
 
     @Test
     void dismissed_request_ends_as_cancelled() {
-        commit(() -> refunds.request(NewRefund.allThatIsLeft("one", "unregistered", "EUR")));
+        commit(() -> refunds.request(NewRefund.remainingBalance("one", "unregistered", "EUR")));
         relay.drain();
 
         service.cancel("one");
@@ -550,7 +550,7 @@ abstract class OutboxSuite {
         relay.drain();
 
         assertThat(rejections).containsExactly("one payment_unknown");
-        assertThat(heard()).containsExactly("one CANCELLED");
+        assertThat(notified()).containsExactly("one CANCELLED");
         assertThat(problems()).isEmpty();
         requests.clear();
         relay.drain();
@@ -561,27 +561,27 @@ abstract class OutboxSuite {
     void rejected_request_backs_off_until_corrected() {
         commit(() -> refunds.request("one", "pay", new Money(3_000, "USD")));
 
-        liveFor(Duration.ofMinutes(11));
+        runRelayFor(Duration.ofMinutes(11));
         assertThat(requests).filteredOn("request"::equals).hasSize(5);
 
         request("one", 30);
         processDueRows();
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED");
     }
 
     @Test
     void deferred_request_is_retried_hourly() {
         commit(() -> refunds.request("one", "late", euros(30)));
         processDueRows();
-        pass(Duration.ofDays(30));
+        advanceTime(Duration.ofDays(30));
         requests.clear();
 
-        liveFor(Duration.ofMinutes(150));
+        runRelayFor(Duration.ofMinutes(150));
         assertThat(requests).filteredOn("request"::equals).hasSize(3);
 
         service.register(new NewPayment("late", "stripe", "pi_late", euros(100)));
-        liveFor(Duration.ofHours(1));
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        runRelayFor(Duration.ofHours(1));
+        assertThat(notified()).containsExactly("one SUCCEEDED");
     }
 
     @Test
@@ -593,7 +593,7 @@ abstract class OutboxSuite {
         relay.recheck("one");
         processDueRows();
 
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED");
     }
 
     @Test
@@ -602,7 +602,7 @@ abstract class OutboxSuite {
         service.rejectCredentials(true);
         request("one", 30);
 
-        liveFor(Duration.ofMinutes(11));
+        runRelayFor(Duration.ofMinutes(11));
 
         assertThat(requests).filteredOn("request"::equals).hasSize(5);
     }
@@ -612,32 +612,32 @@ abstract class OutboxSuite {
         isStatusUnreachable = true;
         request("one", 30);
 
-        liveFor(Duration.ofMinutes(11));
+        runRelayFor(Duration.ofMinutes(11));
         assertThat(requests).filteredOn("request"::equals).hasSize(5);
 
         isStatusUnreachable = false;
-        liveFor(Duration.ofHours(1));
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        runRelayFor(Duration.ofHours(1));
+        assertThat(notified()).containsExactly("one SUCCEEDED");
         assertThat(service.paidRefunds()).hasSize(1);
     }
 
     @Test
-    void a_second_click_is_heard_as_failed_and_all_as_the_rest() {
+    void double_click_fails_and_remaining_balance_is_refundable() {
         for (String click : List.of("first", "second")) {
             commit(() -> refunds.request(new NewRefund(click, PAYMENT, euros(30)).ifRefundableIs(euros(100))));
             relay.drain();
         }
-        commit(() -> refunds.request(NewRefund.allThatIsLeft("rest", "pay", "EUR")));
-        commit(() -> refunds.request(NewRefund.allThatIsLeft("rest", "pay", "EUR")));
+        commit(() -> refunds.request(NewRefund.remainingBalance("rest", "pay", "EUR")));
+        commit(() -> refunds.request(NewRefund.remainingBalance("rest", "pay", "EUR")));
         relay.drain();
 
-        assertThat(heard()).containsExactly("first SUCCEEDED", "second FAILED", "rest SUCCEEDED");
+        assertThat(notified()).containsExactly("first SUCCEEDED", "second FAILED", "rest SUCCEEDED");
         assertThat(service.paidRefunds()).map(NewRefund::amount).containsExactly(euros(30), euros(70));
         assertThat(problems()).isEmpty();
     }
 
     @Test
-    void provider_fields_are_delivered_and_belong_to_their_key() {
+    void provider_fields_are_sent_and_cannot_change() {
         var request = new NewRefund("one", "pay", euros(30))
                 .withProviderFields(Map.of("lineItems", List.of(Map.of("quantity", 1))));
         commit(() -> refunds.request(request));
@@ -650,7 +650,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_key_that_the_service_knows_with_other_provider_fields_is_a_problem() {
+    void reused_key_with_different_provider_fields_conflicts() {
         var request = new NewRefund("one", "pay", euros(30));
         service.register(PAYMENT);
         service.request(request);
@@ -658,7 +658,7 @@ abstract class OutboxSuite {
 
         relay.drain();
 
-        assertThat(heard()).isEmpty();
+        assertThat(notified()).isEmpty();
         assertThat(problems()).singleElement().asString().contains("operation_key_conflict");
     }
 
@@ -672,7 +672,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void only_a_request_that_was_rejected_as_wrong_can_be_corrected() {
+    void only_invalid_request_can_be_corrected() {
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));
         relay.drain();
@@ -681,24 +681,24 @@ abstract class OutboxSuite {
         request("dollars", 1);
         relay.drain();
 
-        assertThat(heard()).containsExactly("dollars SUCCEEDED");
+        assertThat(notified()).containsExactly("dollars SUCCEEDED");
         assertThatThrownBy(() -> request("dollars", 2)).isInstanceOf(KeyReusedException.class);
     }
 
     @Test
-    void a_key_that_the_service_knows_with_another_amount_is_a_problem_and_no_failure() {
+    void reused_key_with_different_amount_conflicts() {
         service.register(PAYMENT);
         service.request(new NewRefund("one", "pay", euros(29)));
         request("one", 30);
 
         relay.drain();
 
-        assertThat(heard()).isEmpty();
+        assertThat(notified()).isEmpty();
         assertThat(problems()).singleElement().asString().contains("operation_key_conflict");
     }
 
     @Test
-    void no_refund_is_sent_under_an_id_that_names_another_payment_at_the_service() {
+    void conflicting_payment_id_blocks_its_refunds() {
         service.register(new NewPayment("pay", "stripe", "pi_of_another_customer", euros(100)));
         request("one", 30);
 
@@ -717,7 +717,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void no_refund_overtakes_a_further_capture_or_further_earlier_refunds() {
+    void refund_waits_for_pending_payment_registrations() {
         relay.drain();
         commit(() -> {
             refunds.request("old", "pay", euros(30));
@@ -728,18 +728,18 @@ abstract class OutboxSuite {
         });
         service.setProviderDown(true);
         relay.drain();
-        assertThat(heard()).isEmpty();
+        assertThat(notified()).isEmpty();
         assertThat(problems()).singleElement().asString().startsWith("payment pay: provider_unavailable");
 
         service.setProviderDown(false);
         relay.drain();
 
         assertThat(service.paidRefunds()).map(NewRefund::key).containsExactly("large");
-        assertThat(heard()).containsExactlyInAnyOrder("old SUCCEEDED", "large SUCCEEDED");
+        assertThat(notified()).containsExactlyInAnyOrder("old SUCCEEDED", "large SUCCEEDED");
     }
 
     @Test
-    void earlier_refunds_that_are_rejected_hold_refunds_back_until_other_earlier_refunds_replace_them() {
+    void invalid_refund_history_blocks_refunds_until_corrected() {
         commit(() -> refunds.register(withEarlier("old", 300)));
         request("old", 30);
         relay.drain();
@@ -751,11 +751,11 @@ abstract class OutboxSuite {
         relay.drain();
 
         assertThat(service.paidRefunds()).isEmpty();
-        assertThat(heard()).containsExactly("old SUCCEEDED");
+        assertThat(notified()).containsExactly("old SUCCEEDED");
     }
 
     @Test
-    void a_refund_that_carries_its_payment_waits_for_the_provider_and_is_heard_under_the_payments_stored_id() {
+    void refund_by_provider_payment_id_survives_provider_outage() {
         var byProvidersId = new NewPayment("stripe", "pi_1");
         service.setCapturedTotal("pi_1", euros(100));
         relay.drain();
@@ -771,12 +771,12 @@ abstract class OutboxSuite {
         relay.drain();
 
         assertThat(service.paidRefunds()).containsExactly(new NewRefund("fits", "pay", euros(30)));
-        assertThat(heard()).containsExactlyInAnyOrder("fits SUCCEEDED", "too-much FAILED");
+        assertThat(notified()).containsExactlyInAnyOrder("fits SUCCEEDED", "too-much FAILED");
         assertThat(problems()).isEmpty();
     }
 
     @Test
-    void a_key_that_the_service_knows_for_another_payment_is_a_problem_although_the_payment_is_carried() {
+    void reused_key_with_different_payment_conflicts() {
         service.register(PAYMENT);
         service.request(new NewRefund("one", "pay", euros(30)));
         commit(() ->
@@ -784,12 +784,12 @@ abstract class OutboxSuite {
 
         relay.drain();
 
-        assertThat(heard()).isEmpty();
+        assertThat(notified()).isEmpty();
         assertThat(problems()).singleElement().asString().contains("operation_key_conflict");
     }
 
     @Test
-    void a_carried_payment_can_be_corrected_only_after_the_service_has_not_found_it() {
+    void mistyped_payment_can_be_corrected_only_after_rejection() {
         service.setCapturedTotal("pi_2", euros(50));
         var right = new NewRefund("one", new NewPayment("pay-2", "stripe", "pi_2", null), euros(30));
         commit(() ->
@@ -800,22 +800,22 @@ abstract class OutboxSuite {
         commit(() -> refunds.request(right));
         relay.drain();
 
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED");
     }
 
     @Test
-    void earlier_refunds_that_only_a_repeated_request_carries_count_too() {
+    void repeated_request_can_add_refund_history() {
         commit(() -> refunds.request(new NewRefund("old", PAYMENT, euros(30))));
         commit(() -> refunds.request(new NewRefund("old", withEarlier("old", 30), euros(30))));
 
         relay.drain();
 
         assertThat(service.paidRefunds()).isEmpty();
-        assertThat(heard()).containsExactly("old SUCCEEDED");
+        assertThat(notified()).containsExactly("old SUCCEEDED");
     }
 
     @Test
-    void a_row_keeps_every_field_of_a_carried_payment() {
+    void outbox_row_keeps_all_payment_fields() {
         var payment = new NewPayment(
                 "pay",
                 "stripe",
@@ -838,7 +838,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_damaged_row_and_a_failing_listener_block_no_other_refund() {
+    void corrupt_row_or_failing_listener_blocks_no_other_refund() {
         List.of("damaged", "unwelcome", "fine").forEach(key -> request(key, 10));
         jdbc.update("UPDATE refund_outbox SET body = '{' WHERE name = 'damaged'");
         inListener = refund -> {
@@ -847,30 +847,30 @@ abstract class OutboxSuite {
             }
         };
         relay.drain();
-        assertThat(heard()).containsExactly("fine SUCCEEDED");
+        assertThat(notified()).containsExactly("fine SUCCEEDED");
         assertThat(problems()).hasSize(2).asString().doesNotContain("Miller");
 
         inListener = refund -> {};
         requests.clear();
         relay.drain();
 
-        assertThat(heard()).containsExactly("fine SUCCEEDED", "unwelcome SUCCEEDED");
+        assertThat(notified()).containsExactly("fine SUCCEEDED", "unwelcome SUCCEEDED");
         assertThat(requests).doesNotContain("request");
     }
 
     @Test
-    void a_relay_that_wakes_late_tells_nobody() {
+    void stalled_relay_does_not_notify_listeners_twice() {
         relay.drain();
         request("one", 30);
         Outbox.Claim stalled = shop.getBean(Outbox.class).claim(Long.MAX_VALUE, Duration.ZERO);
         relay.drain();
 
         shop.getBean(Delivery.class).processRow(stalled);
-        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(notified()).containsExactly("one SUCCEEDED");
     }
 
     @Test
-    void a_refund_that_the_service_has_lost_with_its_payment_is_requested_again_only_when_a_person_says_so() {
+    void refund_lost_by_service_is_not_resent_automatically() {
         service.sendToReview("open");
         service.fail("ended", "declined");
         request("open", 30);
@@ -883,11 +883,11 @@ abstract class OutboxSuite {
         relay.drain();
         relay.drain();
         assertThat(service.paidRefunds()).map(NewRefund::key).containsExactly("open");
-        assertThat(problems()).singleElement().asString().contains("refund ended", "no longer knows");
+        assertThat(problems()).singleElement().asString().contains("refund ended", "no longer has this refund");
     }
 
     @Test
-    void a_row_that_no_relay_takes_up_shows_in_the_health() {
+    void unprocessed_row_shows_in_health_check() {
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
 
         age("waiting_since", Duration.ofMinutes(6));
@@ -896,7 +896,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void only_payments_and_succeeded_refunds_are_pruned_and_only_a_year_after_they_were_finished() {
+    void prunes_only_old_payments_and_succeeded_refunds() {
         service.fail("failed", "declined");
         service.sendToReview("open");
         service.sendToReview("just-decided");
@@ -914,7 +914,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void after_pruning_no_key_is_paid_twice_and_no_failure_is_heard_twice() throws Exception {
+    void pruning_causes_no_duplicate_refund_or_failure() throws Exception {
         service.fail("failed", "declined");
         List.of("repeated", "reused", "failed").forEach(key -> request(key, 10));
         finishAYearAgo();
@@ -928,7 +928,7 @@ abstract class OutboxSuite {
         }
         background.stop();
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'feed'");
-        jdbc.update("DELETE FROM heard");
+        jdbc.update("DELETE FROM notified");
 
         commit(() -> refunds.register(PAYMENT));
         request("repeated", 10);
@@ -937,16 +937,16 @@ abstract class OutboxSuite {
         relay.drain();
 
         assertThat(service.paidRefunds()).map(NewRefund::amount).containsExactly(euros(10), euros(10));
-        assertThat(heard()).containsExactly("repeated SUCCEEDED");
+        assertThat(notified()).containsExactly("repeated SUCCEEDED");
         assertThat(problems()).singleElement().asString().contains("reused: operation_key_conflict");
     }
 
     @Test
-    void another_instance_takes_up_what_is_left_and_hears_of_a_return_by_a_signed_event() throws Exception {
+    void second_instance_sends_refund_and_receives_webhook() throws Exception {
         request("one", 30);
         try (var other = start(database)) {
             assertThat(calls.take().state()).isEqualTo(Refund.State.SUCCEEDED);
-            // So that only the event can cause the next read.
+            // Stop polling, so that only the event can cause the next read.
             jdbc.update("UPDATE refund_outbox SET due_at = NULL");
             service.returnRefund("one");
 
@@ -989,8 +989,8 @@ abstract class OutboxSuite {
         processDueRows();
     }
 
-    /** Lets time pass, and processes each row when it becomes due. */
-    private void liveFor(Duration time) {
+    /** Simulates the passage of time, and processes each row when it becomes due. */
+    private void runRelayFor(Duration time) {
         for (Duration left = time; !left.isZero(); ) {
             processDueRows();
             Long next = jdbc.queryForObject("SELECT MIN(due_at) FROM refund_outbox", Long.class);
@@ -998,7 +998,7 @@ abstract class OutboxSuite {
                     ? Long.MAX_VALUE
                     : Math.max(0, next - shop.getBean(Outbox.class).now());
             Duration step = Duration.ofMillis(Math.min(untilNext, left.toMillis()));
-            pass(step);
+            advanceTime(step);
             left = left.minus(step);
         }
     }
@@ -1011,7 +1011,7 @@ abstract class OutboxSuite {
                 .forEach(shop.getBean(Delivery.class)::processRow);
     }
 
-    private void pass(Duration time) {
+    private void advanceTime(Duration time) {
         jdbc.update(
                 "UPDATE refund_outbox SET created_at = created_at - %1$d, waiting_since = waiting_since - %1$d, due_at = due_at - %1$d"
                         .formatted(time.toMillis()));
@@ -1033,8 +1033,8 @@ abstract class OutboxSuite {
         transaction.executeWithoutResult(status -> work.run());
     }
 
-    private List<String> heard() {
-        return jdbc.queryForList("SELECT what FROM heard ORDER BY id", String.class);
+    private List<String> notified() {
+        return jdbc.queryForList("SELECT what FROM notified ORDER BY id", String.class);
     }
 
     private Health health() {

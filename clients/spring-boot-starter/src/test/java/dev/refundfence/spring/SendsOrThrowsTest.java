@@ -35,7 +35,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
 
-/** Every call of {@link Refunds} is sent or throws, as the table in sends-or-throws.txt says. The fake service's records decide. */
+/**
+ * Tests that a call to {@link Refunds} is never silently lost, in each kind of transaction. The table in sends-or-throws.txt has the
+ * expected results.
+ */
 @Tag("service")
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -109,10 +112,10 @@ class SendsOrThrowsTest {
                         "in the primary database's transaction, inside a second one's",
                         (shop, call) -> shop.inWarehouse(() -> shop.inTransaction(call))),
                 way(
-                        "transaction manager that is no bean",
+                        "transaction manager that is not a bean",
                         (shop, call) -> shop.withOwnManager().inTransaction(call)),
                 way(
-                        "transaction manager that is no bean, in `afterCommit`",
+                        "transaction manager that is not a bean, in `afterCommit`",
                         (shop, call) -> shop.withOwnManager().afterCommit(call)),
                 new Way("`@PostPersist`, during the commit's flush", Wiring.POOL, true, WiredShop::postPersist),
                 new Way(
@@ -144,7 +147,7 @@ class SendsOrThrowsTest {
 
     @ParameterizedTest
     @MethodSource("ways")
-    void a_call_is_sent_or_throws_as_the_table_says(Way way) throws IOException {
+    void refund_is_sent_or_call_throws(Way way) throws IOException {
         List<String> cells = new ArrayList<>();
         for (boolean jpa : List.of(false, true)) {
             for (boolean autoCommit : List.of(true, false)) {

@@ -31,7 +31,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A shop with the starter, and the places from which it can call. Each method runs {@code work} in the place that it names. */
+/** An application that uses the starter. Each method runs {@code work} in a different transaction context. */
 record WiredShop(AnnotationConfigApplicationContext context, PlatformTransactionManager manager) {
 
     enum Wiring {
@@ -118,7 +118,7 @@ record WiredShop(AnnotationConfigApplicationContext context, PlatformTransaction
                 PlatformTransactionManager.class,
                 () -> new JdbcTransactionManager(databases.second(autoCommit)));
         context.register(Features.class, Handlers.class, RefundFenceAutoConfiguration.class);
-        // As after migrations that went through the tenants, and left the last one set.
+        // Simulate migrations that iterated over the tenants and left the last tenant selected.
         ShopDatabases.as(ShopDatabases.OWN_DATABASE, context::refresh);
         return new WiredShop(context, manager);
     }

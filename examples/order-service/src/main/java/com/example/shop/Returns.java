@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Takes goods back. A return's id is also the key of its refund, so a repeated request pays nothing twice. */
+/** Handles product returns. A return's ID is also its refund's idempotency key, so a repeated request does not refund twice. */
 @RestController
 @RequestMapping("/returns/{id}")
 class Returns implements RefundListener {
@@ -29,7 +29,9 @@ class Returns implements RefundListener {
         this.database = database;
     }
 
-    /** The refund is made if this transaction commits, whatever crashes afterwards, and never if it rolls back. */
+    /**
+     * The refund is sent if this transaction commits, even if the application then crashes. It is never sent if the transaction rolls back.
+     */
     @PutMapping
     @Transactional
     public void takeBack(
@@ -40,7 +42,7 @@ class Returns implements RefundListener {
         database.update("INSERT INTO returns VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE id = id", id, order, items);
     }
 
-    /** Called once for each outcome, also for a late one such as RETURNED. */
+    /** Called once for each outcome, including later changes such as RETURNED. */
     @Override
     public void onOutcome(Refund refund) {
         database.update("INSERT INTO refund_outcomes (return_id, state) VALUES (?, ?)", refund.key(), refund.state().name());

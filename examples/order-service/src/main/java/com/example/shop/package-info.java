@@ -1,2 +1,2 @@
-/** A shop that takes goods back and refunds them. */
+/** An example shop that accepts product returns and refunds them. */
 package com.example.shop;

@@ -14,7 +14,9 @@ import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.nio.charset.StandardCharsets;
 
-/** Sends a refund to Paper, the invented example provider. Every request that Paper accepts is another refund. */
+/**
+ * Sends refunds to Paper, the fictional example provider. Paper has no idempotency keys, so every request that it accepts is a new refund.
+ */
 final class PaperGateway implements ProviderGateway {
 
     private final ProviderSettings settings;

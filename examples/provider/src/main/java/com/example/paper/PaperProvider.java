@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The example adapter, for an invented provider named Paper. Its only provider-specific setting is {@code api-key}.
+ * The example adapter, for a fictional provider named Paper. Its only provider-specific setting is {@code api-key}.
  *
- * <p>Paper has no idempotency keys and no way to look a refund up. So a request that may have reached it is never sent again: if its
- * response is lost, the refund goes to manual review, and an operator checks Paper's dashboard.
+ * <p>Paper has no idempotency keys and no way to look up a refund, so a request that may have reached Paper is never sent again. If the
+ * response is lost, the refund needs manual review, and an operator checks Paper's dashboard.
  */
 public final class PaperProvider implements ProviderType {
 
@@ -28,8 +28,9 @@ public final class PaperProvider implements ProviderType {
     }
 
     /**
-     * Whatever is not promised here keeps the safe value of {@code NO_GUARANTEES}, which has no idempotency key and no lookup. If your
-     * provider has them, add a {@code KeyPromise} and a {@code LookupPromise}, and lost responses will be resolved without an operator.
+     * Declares what Paper guarantees. Everything else keeps the safe defaults of {@code NO_GUARANTEES}: no idempotency keys and no lookups.
+     * If your provider supports them, add a {@code KeyPromise} and a {@code LookupPromise}, so that lost responses are resolved
+     * automatically.
      */
     @Override
     public ProviderContract contract() {

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Reads Paper's webhooks. Each has a list of refunds, is signed with an HMAC of its bytes, and must be answered with "received". */
+/**
+ * Parses Paper's webhooks. Each webhook contains a list of refunds and is signed with an HMAC of its body. Paper expects the response
+ * "received".
+ */
 final class PaperWebhooks implements WebhookReader {
 
     private final List<String> secrets;
@@ -31,9 +34,9 @@ final class PaperWebhooks implements WebhookReader {
         if (secrets.stream()
                 .noneMatch(secret ->
                         MessageDigest.isEqual(given, sign(secret, body).getBytes(StandardCharsets.UTF_8)))) {
-            return new WebhookMessage.Forged("its signature matches none of webhook-secrets: set that to Paper's secret");
+            return new WebhookMessage.Forged("the signature does not match; set webhook-secrets to Paper's signing secret");
         }
-        // Paper gives its webhooks no id. The body's hash serves as one, because a redelivery has the same bytes.
+        // Paper's webhooks have no ID. Use the body's hash instead, because a redelivery has the same bytes.
         String id = Sha256.hex(body);
         List<WebhookMessage> messages = new ArrayList<>();
         String text = new String(body, StandardCharsets.UTF_8);

@@ -1,2 +1,2 @@
-/** The adapter of Paper, an invented provider. */
+/** The adapter for Paper, a fictional provider. */
 package com.example.paper;

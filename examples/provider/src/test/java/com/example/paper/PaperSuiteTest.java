@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Gives the test kit Paper's messages. The kit has the cases. */
+/** Runs the provider test kit against the Paper adapter. The kit defines the tests, and this class supplies Paper's sample messages. */
 class PaperSuiteTest extends ProviderSuite {
 
     @Override

@@ -3,7 +3,7 @@ package dev.refundfence.core;
 import java.util.regex.Pattern;
 
 /**
- * The name of a service that asks for refunds, as authenticated. Each caller has its own namespace of idempotency keys.
+ * The name of an authenticated service that requests refunds, such as {@code shop}. Operation keys are unique per caller.
  *
  * @param value 1 to 64 characters of {@code a-z 0-9 -}
  */

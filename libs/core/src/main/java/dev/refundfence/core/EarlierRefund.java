@@ -4,16 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund that another system has made, and that a caller declares with its payment (docs/how-to/change-over.md). Only the amount must be
- * known. The service validates the fields when the payment is registered. Immutable.
+ * A refund that another system made before Refund Fence, which the caller declares when it registers the payment
+ * (docs/how-to/change-over.md). Only the amount is required. The fields are validated at registration. Immutable.
  *
- * @param amountMinor in minor units of the payment's currency; more than zero
- * @param refundedAt when it was made, to within three days of the provider's date; null if unknown
- * @param providerRefundId the provider's id of it; null if unknown
- * @param operationKey the idempotency key under which the other system was asked for it. A later request to Refund Fence with this key
- *     returns this refund and pays nothing. Null if unknown
- * @param paidAnotherWay true if the customer got it without the provider, such as by bank transfer or as a voucher; it has no
- *     {@code providerRefundId} then. Null means false, and is left out of a request and its signature
+ * @param amountMinor the amount in minor units of the payment's currency; greater than zero
+ * @param refundedAt when the refund was made, within three days of the provider's date; null if unknown
+ * @param providerRefundId the provider's refund ID; null if unknown
+ * @param operationKey the idempotency key that the other system used; null if unknown. A later request to Refund Fence with this key
+ *     returns this refund and pays nothing
+ * @param paidAnotherWay true if the customer was refunded outside the provider, for example by bank transfer or voucher. Such a refund has
+ *     no {@code providerRefundId}. Null means false, and is omitted from the request and its signature
  */
 public record EarlierRefund(
         long amountMinor,
@@ -22,7 +22,7 @@ public record EarlierRefund(
         @Nullable String operationKey,
         @Nullable Boolean paidAnotherWay) {
 
-    /** Creates a refund that the provider has made. */
+    /** Creates an earlier refund that was made through the provider. */
     public EarlierRefund(
             long amountMinor,
             @Nullable Instant refundedAt,

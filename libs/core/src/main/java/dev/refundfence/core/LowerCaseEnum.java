@@ -13,15 +13,15 @@ public interface LowerCaseEnum {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The constant's {@link #word}; null if {@code constant} is. */
+    /** Returns the constant's {@link #word}, or null if {@code constant} is null. */
     static @Nullable String wordOrNull(@Nullable LowerCaseEnum constant) {
         return constant == null ? null : constant.word();
     }
 
     /**
-     * The constant of {@code type} with this word.
+     * Returns the constant of {@code type} that has this lower-case name.
      *
-     * @throws IllegalArgumentException if it has none
+     * @throws IllegalArgumentException if there is no such constant
      */
     static <E extends Enum<E> & LowerCaseEnum> E parse(Class<E> type, String word) {
         return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * An amount in integer minor units. An amount that cannot be expressed exactly is rejected, never rounded.
  *
  * @param minor minor units (cents for EUR, yen for JPY); the sign is not checked here
- * @param currency upper-case ISO 4217 code that the JDK knows
+ * @param currency an upper-case ISO 4217 code that is known to the JDK
  */
 public record Money(long minor, String currency) {
 
@@ -21,13 +21,14 @@ public record Money(long minor, String currency) {
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toUnmodifiableSet());
 
-    // ISO 4217's accounting units. Metals and test codes need no list, because they have no minor unit.
+    // The accounting units of ISO 4217. Precious metals and test codes are not listed, because they are recognized by
+    // having no minor unit.
     private static final Set<String> FUNDS =
             Set.of("BOV", "CHE", "CHW", "CLF", "COU", "MXV", "USN", "USS", "UYI", "UYW", "XAD");
 
-    // Withdrawn before 2019 (ISO 4217, list three), so such a code is a mistake, such as RUR for RUB.
-    // STD is left out, because Stripe has kept that code.
-    // The list does not grow: a currency that is withdrawn next year still has payments to refund.
+    // Currencies withdrawn before 2019 (ISO 4217, list three). Such a code is a mistake, like RUR instead of RUB.
+    // STD is not listed, because Stripe still uses that code.
+    // Do not add newly withdrawn currencies, because their payments may still need refunds.
     private static final Set<String> LONG_WITHDRAWN = Set.of(
             ("ADP AFA ATS AYM AZM BEF BGL BYB BYR CSD CYP DEM EEK ESP FIM FRF GHC GRD GWP IEP ITL LTL LUF LVL MGF"
                             + " MRO MTL MZM NLG PTE ROL RUR SDD SIT SKK SRG TMM TPE TRL VEB VEF YUM ZMK ZWD ZWN ZWR")
@@ -45,7 +46,10 @@ public record Money(long minor, String currency) {
         return CURRENCIES.contains(code);
     }
 
-    /** Whether a payment can be in this currency: it is in use, or was withdrawn recently, such as BGN. False for XXX, XAU and DEM. */
+    /**
+     * Whether payments in this currency are accepted. True for currencies in use, and for recently withdrawn ones such as BGN. False for
+     * XXX, XAU and DEM.
+     */
     public static boolean isPaymentCurrency(String code) {
         return isCurrency(code)
                 && Currency.getInstance(code).getDefaultFractionDigits() >= 0
@@ -53,21 +57,21 @@ public record Money(long minor, String currency) {
                 && !LONG_WITHDRAWN.contains(code);
     }
 
-    /** Turns {@code eur}, as Stripe writes it, into {@code EUR}. Text that is not three ASCII letters is returned unchanged. */
+    /** Converts a code such as Stripe's {@code eur} to {@code EUR}. Text that is not three ASCII letters is returned unchanged. */
     public static String normalizeCurrency(String code) {
         return code.matches("[A-Za-z]{3}") ? code.toUpperCase(Locale.ROOT) : code;
     }
 
-    /** The number of decimals that ISO 4217 gives this currency; 0 if it gives none. */
+    /** The currency's number of decimal places in ISO 4217, or 0 if the standard defines none. */
     public static int decimals(String currency) {
         return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
     }
 
     /**
-     * Reads an amount above zero as a person types it, in major units: {@code 15}, {@code 15.5} or {@code 15,50}. It never guesses, so
-     * {@code 1,500} is rejected in every currency, and {@code 1.500} unless the currency has three decimals.
+     * Parses a positive amount that a user typed in major units, such as {@code 15}, {@code 15.5} or {@code 15,50}. Ambiguous input is
+     * rejected: {@code 1,500} is never accepted, and {@code 1.500} is accepted only if the currency has three decimal places.
      *
-     * @throws IllegalArgumentException with an example of a valid amount
+     * @throws IllegalArgumentException if the text is invalid. The message gives an example of a valid amount
      */
     public static Money parseMajorUnits(String text, String currency) {
         int decimals = decimals(new Money(0, currency).currency());
@@ -76,12 +80,14 @@ public record Money(long minor, String currency) {
                 : BigDecimal.ZERO;
         if (major.signum() == 0 || major.scale() > decimals) {
             throw new IllegalArgumentException("The amount must be more than zero and look like "
-                    + BigDecimal.valueOf(1500).setScale(decimals) + ", without a sign or a separator for thousands.");
+                    + BigDecimal.valueOf(1500).setScale(decimals) + ", without a sign or a thousands separator.");
         }
         return new Money(major.movePointRight(decimals).longValueExact(), currency);
     }
 
-    /** For display: {@code 15.00 TWD}, with ISO 4217's number of decimals. A payment provider may use another number. */
+    /**
+     * Formats the amount for display, such as {@code 15.00 TWD}. Uses the decimal places of ISO 4217, which may differ from a provider's.
+     */
     @Override
     public String toString() {
         return BigDecimal.valueOf(minor, decimals(currency)).toPlainString() + " " + currency;

@@ -3,8 +3,11 @@ package dev.refundfence.core;
 import java.util.regex.Pattern;
 
 /**
- * The caller's idempotency key for one refund, created when the refund is decided and stored before the first request. It must not contain
- * anything that changes on a retry, such as an attempt number or a timestamp, because each new key pays another refund.
+ * The caller's idempotency key for one refund. The caller creates the key when it decides to refund, and stores it before the first
+ * request.
+ *
+ * <p>Each new key pays another refund, so a key must not contain anything that changes on a retry, such as an attempt number or a
+ * timestamp.
  *
  * @param value 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}, and not {@code .} or {@code ..} alone; compared byte for byte
  *     ({@code A} and {@code a} are two keys)
@@ -28,7 +31,7 @@ public record OperationKey(String value) {
         }
     }
 
-    /** Whether {@code value} has the form of a key. */
+    /** Whether {@code value} is a well-formed operation key. */
     public static boolean isValid(String value) {
         return VALID_FORMAT.matcher(value).matches();
     }

@@ -2,10 +2,13 @@ package dev.refundfence.core;
 
 import java.util.regex.Pattern;
 
-/** The format of a caller's payment id: that of an {@link OperationKey}, plus {@code #} for order numbers such as {@code #1001}. */
+/**
+ * The format of a caller's payment ID. It allows the characters of an {@link OperationKey}, plus {@code #} for order numbers such as
+ * {@code #1001}.
+ */
 public final class PaymentIds {
 
-    /** The format of a payment id, for error messages. */
+    /** The format of a payment ID, for error messages. */
     public static final String FORMAT_DESCRIPTION =
             "1 to 128 characters of A-Z a-z 0-9 . _ : @ # - (and not . or .. alone)";
 
@@ -20,12 +23,12 @@ public final class PaymentIds {
         return VALID_FORMAT.matcher(paymentId).matches();
     }
 
-    /** A valid id as one segment of a URL's path. Only {@code #} needs encoding. */
+    /** Encodes a valid payment ID as a URL path segment. Only {@code #} needs encoding. */
     public static String toPathSegment(String paymentId) {
         return paymentId.replace("#", "%23");
     }
 
-    /** Returns {@code 1001} for {@code #1001}, and an id without a leading {@code #} unchanged. */
+    /** Removes a leading {@code #}, if there is one: {@code #1001} becomes {@code 1001}. */
     public static String withoutNumberSign(String paymentId) {
         return paymentId.startsWith("#") ? paymentId.substring(1) : paymentId;
     }

@@ -5,12 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * The idempotency key and merchant reference that a provider receives. It is computed when the refund is accepted, and stored, so that
- * changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider has rejected
- * the refund and would replay that rejection for the same key. Then {@link #next} gives a new key.
+ * The idempotency key and merchant reference that we send to a provider. The key is computed and stored when the refund is accepted, so
+ * changing the algorithm cannot affect a refund in progress.
  *
- * @param value lower-case base32 of SHA-256 over the caller's name, NUL and operation key, cut to the length that the provider accepts; or
- *     a UUID made from that hash
+ * <p>Every send of a refund uses the same key, with one exception. If the provider declined the refund and would replay that response for
+ * the same key, {@link #next} derives a new key.
+ *
+ * @param value the lower-case base32 SHA-256 hash of the caller's name, a NUL and the operation key, truncated to the length that the
+ *     provider accepts; or a UUID derived from that hash
  */
 public record ProviderKey(String value) {
 
@@ -18,10 +20,10 @@ public record ProviderKey(String value) {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
     private static final int BITS_PER_CHARACTER = 5;
 
-    /** The shortest key, in characters. It has 80 bits; with fewer, two refunds of a large caller could collide. */
+    /** The minimum length, in characters (80 bits). With a shorter key, two refunds of a large caller could collide. */
     public static final int MIN_LENGTH = 16;
 
-    /** The longest key, in characters: the whole digest of 256 bits. */
+    /** The maximum length, in characters, which holds the whole 256-bit hash. */
     public static final int MAX_LENGTH = 52;
 
     public static final int UUID_LENGTH = 36;
@@ -29,14 +31,15 @@ public record ProviderKey(String value) {
     /** The key is used in URLs, so anything but {@code a-z 0-9 -} throws {@link IllegalArgumentException}. */
     public ProviderKey {
         if (!value.matches("[a-z0-9-]+")) {
-            throw new IllegalArgumentException("provider_key must be of a-z 0-9 -");
+            throw new IllegalArgumentException("provider_key must contain only a-z 0-9 -");
         }
     }
 
     /**
-     * Makes the key of a refund.
+     * Derives a refund's provider key.
      *
-     * @param length how many characters the provider takes, at least {@link #MIN_LENGTH}; more than {@link #MAX_LENGTH} is cut to it
+     * @param length the number of characters that the provider accepts; at least {@link #MIN_LENGTH}. Values above {@link #MAX_LENGTH} are
+     *     capped
      */
     public static ProviderKey derive(RefundKey key, int length) {
         if (length < MIN_LENGTH) {
@@ -47,14 +50,14 @@ public record ProviderKey(String value) {
         return new ProviderKey(whole.substring(0, Math.min(length, MAX_LENGTH)));
     }
 
-    /** Makes the key of a refund where a provider takes UUIDs only: name-based, 122 bits of the digest (RFC 9562, version 8). */
+    /** Derives a refund's key for a provider that accepts only UUIDs. The UUID holds 122 bits of the hash (RFC 9562, version 8). */
     public static ProviderKey deriveUuid(RefundKey key) {
         return deriveUuid(digest(key));
     }
 
     /**
-     * The key for sending the same refund again after a rejection, in the same format. It is a hash of this key, not random, so if a database
-     * restore loses the new key, the same one is derived again and the provider still detects a repeated refund.
+     * Derives the key for sending the same refund again after a decline. The new key has the same format, and is a hash of this key. If a
+     * database restore loses the new key, we derive the same key again, so the provider still detects a duplicate.
      */
     public ProviderKey next() {
         byte[] digest = Sha256.digest(value.getBytes(StandardCharsets.UTF_8));
@@ -70,7 +73,7 @@ public record ProviderKey(String value) {
         return new ProviderKey(new UUID(high, low).toString());
     }
 
-    /** Whether the text is a version 8 UUID, as our keys are. Another system's random UUID has version 4. */
+    /** Whether the text is a version 8 UUID, like our keys. The random UUIDs of other systems are version 4. */
     public static boolean isVersion8Uuid(String text) {
         return text.matches("[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
     }

@@ -18,7 +18,7 @@ public final class Sha256 {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256, though every Java platform must", e);
+            throw new IllegalStateException("this JDK does not support SHA-256", e);
         }
     }
 

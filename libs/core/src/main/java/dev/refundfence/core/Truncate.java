@@ -11,17 +11,17 @@ public final class Truncate {
 
     private Truncate() {}
 
-    /** A provider's status or error code, at most 64 characters. */
+    /** Truncates a provider's status or error code to 64 characters. */
     public static String code(String code) {
         return text(code, MAX_CODE_LENGTH);
     }
 
-    /** The start of a provider's response or webhook body, at most 4,000 characters. */
+    /** Truncates the body of a provider's response or webhook to 4,000 characters. */
     public static String excerpt(String body) {
         return text(body, MAX_EXCERPT_LENGTH);
     }
 
-    /** Like {@link #text}; null stays null. */
+    /** Like {@link #text}, but returns null for null. */
     public static @Nullable String textOrNull(@Nullable String text, int length) {
         return text == null ? null : text(text, length);
     }

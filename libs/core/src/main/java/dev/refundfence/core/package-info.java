@@ -1,4 +1,4 @@
-/** Amounts, keys and hashes, which use only the JDK and no clock or I/O. */
+/** Amounts, keys and hashes. These classes depend only on the JDK, and use no clock or I/O. */
 @NullMarked
 package dev.refundfence.core;
 

@@ -1,8 +1,8 @@
 package dev.refundfence.refund;
 
 /**
- * Counts how often workers have claimed a refund, and is the fencing token of the newest claim. It is incremented under the refund's row
- * lock, never reused and never sent to a provider. It is unrelated to Temporal's activity attempt and run id.
+ * The number of times that a refund has been claimed, which is also the fencing token of the newest claim. The counter is incremented under
+ * the refund's row lock, and is never reused or sent to a provider. It is unrelated to Temporal's activity attempt and run ID.
  *
  * @param number 0 before the first claim
  */

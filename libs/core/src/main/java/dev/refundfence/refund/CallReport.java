@@ -1,13 +1,14 @@
 package dev.refundfence.refund;
 
 /**
- * What a provider call (a send or a lookup) returns to the workflow. The verdict picks the activity that ends the claim.
+ * The result of the {@code send} and {@code reconcile} activities.
  *
- * @param outcome the call's outcome as text, for operators
+ * @param verdict the step that the workflow runs next
+ * @param outcome a description of the call's outcome, for operators
  */
 public record CallReport(Verdict verdict, String outcome) {
 
-    /** What the next step would decide from the provider's responses and webhooks so far. */
+    /** The next step for a refund, based on the provider's responses and webhooks so far. */
     public enum Verdict {
         /** Record the refund as paid. */
         COMPLETE,
@@ -15,11 +16,11 @@ public record CallReport(Verdict verdict, String outcome) {
         RESCHEDULE,
         /** Record that no money moved. */
         FAIL,
-        /** Record that a lost dispute has already paid the customer. */
+        /** Record that the customer already has the money from a dispute that the merchant lost. */
         PAID_ANOTHER_WAY,
-        /** Let an operator decide. */
+        /** Move the refund to manual review, where an operator decides. */
         MANUAL_REVIEW,
-        /** Run no next activity: this worker's right to call the provider (its claim) has been replaced by a newer one. */
+        /** Write nothing, because a newer claim has replaced this worker's claim on the refund. */
         SUPERSEDED
     }
 }

@@ -2,23 +2,26 @@ package dev.refundfence.refund;
 
 import java.time.Duration;
 
+/** The result of trying to cancel a refund. */
 public sealed interface CancellationResult {
 
-    /** Nothing was paid or will be, and the amount is refundable again. A repeated cancel gets this result too. */
+    /**
+     * The refund is cancelled: nothing was or will be paid, and the amount is refundable again. A repeated cancel also returns this result.
+     */
     record Cancelled(RefundStatus status) implements CancellationResult {}
 
-    /** No refund has this key yet. If its request still arrives, it is answered {@code cancelled} and never paid. */
+    /** No refund has this key yet. If the request arrives later, its result is {@code cancelled} and it is never paid. */
     record CancelledBeforeRequest() implements CancellationResult {}
 
-    /** Too late: a request to pay the refund may have reached the provider. */
+    /** It is too late to cancel, because the refund may have reached the provider. */
     record AlreadySent(RefundStatus status) implements CancellationResult {}
 
-    /** A worker is processing the refund, or it may be paid already. Try again after {@code retryAfter}; zero means at once. */
+    /** A worker is processing the refund, or the refund may already be paid. Retry after {@code retryAfter}; zero means immediately. */
     record InProgress(Duration retryAfter) implements CancellationResult {}
 
-    /** The refund has already ended, and not by a cancellation. */
+    /** The refund is already in a final state other than cancelled. */
     record Closed(RefundStatus status) implements CancellationResult {}
 
-    /** An operator has named a key that no refund has. A caller gets {@link CancelledBeforeRequest} instead. */
+    /** No refund has the key that an operator tried to cancel. In the same situation, a caller gets {@link CancelledBeforeRequest}. */
     record NotFound() implements CancellationResult {}
 }

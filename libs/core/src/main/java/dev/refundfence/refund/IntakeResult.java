@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface IntakeResult {
 
     /**
-     * This request stored the refund and reserved its amount. {@code providerKey} is our idempotency key towards the provider, and
-     * {@code at} is database time.
+     * The refund was stored and its amount reserved. {@code providerKey} is the idempotency key that we send to the provider, and
+     * {@code at} is the time by the database's clock.
      */
     record Accepted(RefundStatus refund, String providerKey, Instant at) implements IntakeResult {}
 
@@ -18,8 +18,8 @@ public sealed interface IntakeResult {
     /**
      * The request is rejected. {@link RejectionCode#isStoredAsFailedRefund} says whether the rejection is stored as a failed refund.
      *
-     * @param message names the field and the fix
-     * @param refundableMinor what was left of the payment when the request was first rejected, in minor units; null unless the code is
+     * @param message what is wrong and how to fix it
+     * @param refundableMinor the payment's refundable balance when the request was first rejected, in minor units; null unless the code is
      *     {@link RejectionCode#EXCEEDS_REFUNDABLE}
      */
     record Rejected(
@@ -33,7 +33,7 @@ public sealed interface IntakeResult {
     /**
      * The caller's idempotency key (operation key) was already used for a different request. Nothing was stored.
      *
-     * @param message names the stored refund, how this request differs from it, and what a new key would do
+     * @param message describes the stored refund, how this request differs from it, and what using a new key would do
      */
     record Conflict(String message) implements IntakeResult {}
 }

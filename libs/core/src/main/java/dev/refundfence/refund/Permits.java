@@ -1,4 +1,4 @@
 package dev.refundfence.refund;
 
-/** How many HTTP requests were reserved from the named provider's rate limit for one send or lookup; zero if none is expected. */
+/** The number of HTTP requests reserved from a provider's rate limit for one send or lookup. Zero if no request is expected. */
 public record Permits(String provider, int count) {}

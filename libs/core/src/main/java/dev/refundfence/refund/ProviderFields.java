@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of a refund's provider fields, such as {@code {"reverse_transfer": true}}: a JSON object of booleans, strings, whole numbers,
- * lists and objects. Which names and types a provider takes is checked when the refund is stored. Thread-safe.
+ * Validates and copies a refund's provider-specific fields, such as {@code {"reverse_transfer": true}}. The fields form a JSON object of
+ * booleans, strings, integers, lists and objects. Whether the provider supports a field is checked later, when the refund is stored.
+ * Thread-safe.
  */
 public final class ProviderFields {
 
@@ -18,9 +19,10 @@ public final class ProviderFields {
     private ProviderFields() {}
 
     /**
-     * A deep, unmodifiable copy with sorted names, in which each number is a {@link Long}. So equal JSON gives equal copies.
+     * Returns a deep, unmodifiable copy with sorted keys, in which every number is a {@link Long}. Equal JSON therefore gives equal copies.
      *
-     * @throws IllegalArgumentException for a null, a fraction or any other value. The message names the field, and quotes no value
+     * @throws IllegalArgumentException if a value is null, fractional or of an unsupported type. The message includes the field's name but
+     *     not its value
      */
     public static Map<String, Object> copyOf(Map<?, ?> fields) {
         return copyObject("provider_fields", fields, 1);
@@ -53,15 +55,16 @@ public final class ProviderFields {
                     .mapToObj(index -> copyValue(path + "[" + index + "]", items.get(index), depth + 1))
                     .toList();
         }
-        throw new IllegalArgumentException(path
-                + " must be true, false, a text, a whole number, a list or an object; leave it out instead of null");
+        throw new IllegalArgumentException(
+                path
+                        + " must be a boolean, a string, an integer, a list or an object; omit the field instead of sending null");
     }
 
     /**
-     * A field's path for an error message, such as {@code metadata.order}. Messages reach logs and Temporal, so a name that does not look
-     * like a field's, such as an e-mail address, is not quoted.
+     * Returns a field's path for an error message, such as {@code metadata.order}. Error messages reach logs and Temporal, so a key that
+     * could be personal data, such as an email address, is redacted.
      */
     public static String pathOf(String parent, String name) {
-        return parent + "." + (name.matches("[\\w.\\[\\]-]{1,60}") ? name : "(a name that is not shown)");
+        return parent + "." + (name.matches("[\\w.\\[\\]-]{1,60}") ? name : "(redacted)");
     }
 }

@@ -3,23 +3,29 @@ package dev.refundfence.refund;
 import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
-/** The state of a refund. {@code RefundTransitions} lists every change between the states. */
+/** The state of a refund. {@code RefundTransitions} lists the allowed state changes. */
 public enum RefundState implements LowerCaseEnum {
-    /** Waits for its next send or lookup. Lasts until a worker claims the refund, or it is cancelled. */
+    /** The refund is waiting for its next send or lookup, until a worker claims it or it is cancelled. */
     READY,
-    /** A worker has claimed it for one provider call. Lasts until the result is written, or another worker takes the expired claim. */
+    /**
+     * A worker has claimed the refund for one provider call. If the claim expires before the result is written, another worker can take
+     * over.
+     */
     RUNNING,
-    /** The provider has paid, as a worker or an operator found. Changes only if the money bounces back, or an operator corrects it. */
+    /**
+     * A worker or an operator has confirmed that the provider paid the refund. Changes only if the money is returned or an operator
+     * corrects it.
+     */
     SUCCEEDED,
-    /** This request has paid nothing and never will, or we rejected it. Only operators can change this state. */
+    /** The request failed or was rejected. It has paid nothing and never will. Only an operator can change this state. */
     FAILED,
-    /** An operator must decide what happens to it. Lasts until that decision, news about it or its payment, or a cancel. */
+    /** The refund needs an operator's decision. A cancel, or new information about the refund or its payment, can also end the review. */
     MANUAL_REVIEW,
-    /** It had succeeded, and the money came back. Only operators can change this. */
+    /** The refund succeeded, but the money was later returned. Only an operator can change this state. */
     RETURNED,
-    /** It was cancelled before any send could pay it. Only operators can change this. */
+    /** The refund was cancelled before it could be paid. Only an operator can change this state. */
     CANCELLED,
-    /** The customer got the money in another way: an external refund, a manual payout or a lost dispute. Do not request it again. */
+    /** The customer received the money through an external refund, a manual payout or a lost dispute. Do not request the refund again. */
     PAID_ANOTHER_WAY;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
@@ -27,7 +33,10 @@ public enum RefundState implements LowerCaseEnum {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether the refund has ended. No worker claims it again; only an operator, or money that bounces back, can still change it. */
+    /**
+     * Whether this is a final state. Workers never claim such a refund again. Only an operator or a return of the money can still change
+     * it.
+     */
     public boolean isClosed() {
         return switch (this) {
             case SUCCEEDED, FAILED, RETURNED, CANCELLED, PAID_ANOTHER_WAY -> true;

@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a refund's row.
  *
- * @param nextAction whether it is next sent or looked up; means nothing once it has ended
- * @param attempt how often workers have claimed it, each time for at most one provider call
- * @param dueIn how long until a worker may claim it, by the database's clock; zero when due; null in review, on hold, when it is closed, and
- *     in the result of a claim that must wait for the dispatcher
- * @param waitsFor the cause of an open refund's wait, such as {@code held_approval} (docs/how-to/temporal-ui.md); null once it is closed
- * @param reason why it is pending, in review or failed; null if none
- * @param providerRefundId the provider's id; null while none is known
- * @param moved what the provider has paid, which operators may have accepted although it is not {@code amount}; null until it is paid
- * @param batchId null unless it is a line of a batch
+ * @param nextAction whether the next provider call is a send or a lookup; meaningless in a final state
+ * @param attempt the number of times that the refund has been claimed. Each claim makes at most one provider call
+ * @param dueIn the time until a worker may claim the refund, by the database's clock; zero if it is due. Null if the refund is in review,
+ *     on hold or in a final state, or if a claim must wait for the dispatcher
+ * @param waitsFor what the refund is waiting for, such as {@code held_approval} (docs/how-to/temporal-ui.md); null in a final state
+ * @param reason why the refund is pending, in review or failed; null if there is no reason
+ * @param providerRefundId the provider's refund ID; null until it is known
+ * @param moved the amount that the provider paid; null until the refund is paid. It differs from {@code amount} if operators accepted a
+ *     different amount
+ * @param batchId the ID of the refund's batch; null if the refund is not part of a batch
  */
 public record RefundStatus(
         long jobId,
@@ -36,7 +37,10 @@ public record RefundStatus(
     /** The value of {@code waitsFor} while a due refund waits for its share of the provider's rate limit. */
     public static final String QUEUE = "queue";
 
-    /** A copy with a cause that the refund's own row does not record, such as a pause of its provider. It has no due time. */
+    /**
+     * Returns a copy that has no due time and waits for {@code cause}. Use it for causes that are not stored in the refund's row, such as a
+     * paused provider.
+     */
     public RefundStatus waitingFor(String cause, @Nullable String why) {
         return new RefundStatus(
                 jobId,

@@ -3,7 +3,9 @@ package dev.refundfence.refund;
 import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
-/** Why a request for a refund, or the registration of a payment, is rejected. Only two rejections are {@linkplain #isStoredAsFailedRefund stored}. */
+/**
+ * Why a refund request or a payment registration was rejected. Only two kinds of rejection are {@linkplain #isStoredAsFailedRefund stored}.
+ */
 public enum RejectionCode implements LowerCaseEnum {
     /** The caller's name or the operation key is malformed. */
     IDEMPOTENCY_KEY_INVALID,
@@ -11,36 +13,39 @@ public enum RejectionCode implements LowerCaseEnum {
     BODY_INVALID,
     /** The request came through Temporal without a signature. */
     SIGNATURE_MISSING,
-    /** The signature does not match this request under any of the caller's secrets. */
+    /** The signature does not match the request for any of the caller's secrets. */
     SIGNATURE_INVALID,
-    /** This caller has no such payment, or the provider shows no captured payment of this id and seller. */
+    /** The caller has not registered this payment, or the provider has no captured payment with this ID and seller. */
     PAYMENT_UNKNOWN,
-    /** The caller already uses this payment id for another payment, or the provider's payment is registered under another id or caller. */
+    /**
+     * The caller already uses this payment ID for a different payment, or the provider's payment is registered under a different ID or
+     * caller.
+     */
     PAYMENT_CONFLICT,
-    /** The refunds that the caller declares as already made exceed the captured amount, or contradict the provider or our records. */
+    /** The earlier refunds that the caller declared exceed the captured amount, or contradict the provider's records or ours. */
     HISTORY_INVALID,
-    /** The payment's currency is not an ISO 4217 code, is not money, or was withdrawn long ago. */
+    /** The payment's currency is not an ISO 4217 code, is not real money (such as XXX), or was withdrawn long ago. */
     CURRENCY_INVALID,
-    /** The payment was taken in another currency. */
+    /** The refund's currency differs from the payment's currency. */
     CURRENCY_MISMATCH,
-    /** The payment's provider is not configured in the process that received the request, or not with that account. */
+    /** The payment's provider or merchant account is not configured in the process that received the request. */
     PROVIDER_UNKNOWN,
-    /** The provider had to be asked about the payment, and did not answer. The request may be repeated. */
+    /** We needed to read the payment from the provider, but the provider did not respond. The request can be retried. */
     PROVIDER_UNAVAILABLE,
-    /** The amount is not positive, too large, or not expressible at the payment's provider. */
+    /** The amount is not positive, is too large, or cannot be represented at the payment's provider. */
     AMOUNT_INVALID,
-    /** The payment's refundable balance is not the one that the request says its sender has seen. */
+    /** The payment's refundable balance differs from the balance that the request expects ({@code seen_refundable_minor}). */
     BALANCE_CHANGED,
-    /** The amount is more than is left to refund of the payment. */
+    /** The amount exceeds the payment's refundable balance. */
     EXCEEDS_REFUNDABLE,
     /**
-     * The amount exceeds what is left of the payment only because of another refund that awaits approval or is not yet confirmed. Or the
-     * request is for all that is left, and another refund may still fail.
+     * The amount exceeds the refundable balance only because another refund is awaiting approval or is unconfirmed. Also used when the
+     * request is for the whole remaining balance and another refund may still fail.
      */
     BALANCE_RESERVED,
-    /** The amount is more than the caller may still refund today (UTC) in this currency. */
+    /** The amount exceeds the remainder of the caller's daily limit in this currency. Days are in UTC. */
     DAILY_LIMIT_EXCEEDED,
-    /** The request would get another of these codes, but its key was cancelled, so correcting it is pointless. */
+    /** The request has another error too, but its key was cancelled, so there is no point in correcting it. */
     OPERATION_KEY_CANCELLED;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */

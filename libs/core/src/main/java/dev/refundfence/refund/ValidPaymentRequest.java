@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * A well-formed request to register a payment.
  *
  * @param caller the service that registers the payment, such as a web shop
- * @param paymentId the caller's own id; see {@link dev.refundfence.core.PaymentIds}
- * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be asked
- * @param earlierRefunds refunds of this payment that other systems have already made; no two have the same key or id
+ * @param paymentId the caller's own payment ID; see {@link dev.refundfence.core.PaymentIds}
+ * @param captured the captured amount, greater than zero and at most {@link Money#MAX_MINOR}; null to read it from the provider
+ * @param earlierRefunds refunds of this payment that other systems have already made. Their keys and IDs are unique
  */
 public record ValidPaymentRequest(
         Caller caller,
@@ -34,10 +34,10 @@ public record ValidPaymentRequest(
     }
 
     /**
-     * The payment at its provider, which is named as in the settings.
+     * Identifies a payment at its provider. {@code provider} is the provider's name in the settings.
      *
-     * @param account the merchant account, mode and region that it was taken with; null for the configured one
-     * @param providerPaymentId the provider's id of it, in any form that we accept for that provider, such as Stripe's pi_ or ch_
+     * @param account the merchant account, mode and region that took the payment; null for the configured account
+     * @param providerPaymentId the provider's payment ID, in any form that we accept for that provider, such as Stripe's pi_ or ch_
      * @param seller the seller's account that holds the payment, such as Stripe's acct_…; null for the merchant's own payment
      */
     public record ProviderRef(
@@ -46,7 +46,7 @@ public record ValidPaymentRequest(
             String providerPaymentId,
             @Nullable String seller) {
 
-        /** For the merchant's own payment. */
+        /** Creates a reference to a payment on the merchant's own account, without a seller. */
         public ProviderRef(String provider, @Nullable String account, String providerPaymentId) {
             this(provider, account, providerPaymentId, null);
         }

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * A well-formed request for one refund.
  *
  * @param key the caller and its idempotency key (operation key) for this refund
- * @param paymentId the payment to be refunded, by the caller's own id; see {@link dev.refundfence.core.PaymentIds}
- * @param amount with {@code all}, zero until the amount is worked out
- * @param extras the fields that do not say how much of which payment is refunded
- * @param payment a payment to register before the refund is stored; null if it is registered already. After registering it, {@code
- *     paymentId} is the id under which the payment is stored
- * @param all whether the request is for all that is left of the payment
- * @param seenRefundableMinor the refundable balance that the sender believes the payment to have, in minor units; null if it names none
+ * @param paymentId the caller's own ID of the payment to refund; see {@link dev.refundfence.core.PaymentIds}
+ * @param amount the amount to refund. If {@code all} is true, it is zero until the remaining balance has been calculated
+ * @param extras the optional fields, such as the reason and metadata
+ * @param payment a payment to register before the refund is stored; null if it is already registered. After registration, {@code paymentId}
+ *     is the ID under which the payment is stored
+ * @param all whether to refund the payment's whole remaining balance
+ * @param seenRefundableMinor the refundable balance that the requester saw, in minor units; null if not specified
  */
 public record ValidRefundRequest(
         RefundKey key,
@@ -28,24 +28,24 @@ public record ValidRefundRequest(
         boolean all,
         @Nullable Long seenRefundableMinor) {
 
-    /** For a stated amount, whatever the balance is. */
+    /** Creates a request for a specific amount, without an expected balance. */
     public ValidRefundRequest(
             RefundKey key, String paymentId, Money amount, Extras extras, @Nullable ValidPaymentRequest payment) {
         this(key, paymentId, amount, extras, payment, false, null);
     }
 
-    /** The same for a payment that is registered already. */
+    /** Creates a request for a specific amount of a payment that is already registered. */
     public ValidRefundRequest(RefundKey key, String paymentId, Money amount, Extras extras) {
         this(key, paymentId, amount, extras, null);
     }
 
     /**
-     * A repeated request must have the same values in those of these fields that go to the provider: {@code providerFields}, and
-     * {@code metadata} if the account sends it. It may change the others, and the first request's values are kept.
+     * The optional fields of a request. A repeated request must not change the fields that are sent to the provider:
+     * {@code providerFields}, and {@code metadata} if the account sends it. Changes to the other fields are ignored.
      *
      * @param reason the caller's free text; null if none
      * @param metadata the caller's own labels; may be empty
-     * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
+     * @param bulk whether the refund is part of a bulk job that can wait. Other refunds take priority over bulk refunds
      * @param providerFields see {@link ProviderFields}; may be empty
      */
     public record Extras(
@@ -58,7 +58,7 @@ public record ValidRefundRequest(
             providerFields = ProviderFields.copyOf(providerFields);
         }
 
-        /** Without provider fields. */
+        /** Creates extras without provider fields. */
         public Extras(@Nullable String reason, Map<String, String> metadata, boolean bulk) {
             this(reason, metadata, bulk, Map.of());
         }
@@ -68,26 +68,29 @@ public record ValidRefundRequest(
         return new ValidRefundRequest(key, storedId, amount, extras, payment, all, seenRefundableMinor);
     }
 
-    /** A request for all that is left, which comes to this many minor units. */
+    /** Returns a copy that requests the whole remaining balance, which was calculated as {@code minor} minor units. */
     public ValidRefundRequest asAll(long minor) {
         return new ValidRefundRequest(
                 key, paymentId, new Money(minor, amount.currency()), extras, payment, true, seenRefundableMinor);
     }
 
-    /** Whether the request names another balance than this one, in minor units. */
-    public boolean hasSeenOtherBalanceThan(long refundableMinor) {
+    /** Whether the request specifies a seen balance that differs from {@code refundableMinor}. */
+    public boolean seenBalanceDiffersFrom(long refundableMinor) {
         return seenRefundableMinor != null && seenRefundableMinor != refundableMinor;
     }
 
     /**
-     * The SHA-256 of payment, amount and currency, in lower-case hex. A repeat has the same hash, and see {@link Extras}. A request for all that
-     * is left has the word "all" as its amount. The seen balance is left out, because the request itself changes the balance.
+     * Returns the SHA-256 of the payment ID, amount and currency, in lower-case hex. A repeated request must have the same hash, and must
+     * also follow the rules of {@link Extras}.
+     *
+     * <p>A request for the whole remaining balance is hashed with "all" as its amount. The seen balance is not included, because the
+     * request itself changes the balance.
      */
     public String hash() {
         return all ? hashOfAll(paymentId, amount.currency()) : hash(paymentId, "" + amount.minor(), amount.currency());
     }
 
-    /** The {@link #hash} of a request for all that is left of this payment. */
+    /** Returns the {@link #hash} of a request for this payment's whole remaining balance. */
     public static String hashOfAll(String paymentId, String currency) {
         return hash(paymentId, "all", currency);
     }

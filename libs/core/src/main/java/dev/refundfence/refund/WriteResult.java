@@ -4,30 +4,32 @@ import dev.refundfence.core.LowerCaseEnum;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the step that updates a refund after a provider call (to paid, failed, due later or manual review). That decision is
- * written only if the worker's claim on the refund is still the newest.
+ * The result of an activity that updates a refund after a provider call, such as {@code complete} or {@code fail}. The update is written
+ * only if the worker's claim on the refund is still the newest.
  *
- * @param refund the current status; null for {@code SUPERSEDED} and {@code VERDICT_CHANGED}
- * @param decision the decision as text, for operators
- * @param newVerdict the step that the evidence calls for now; null unless {@code VERDICT_CHANGED}
+ * @param refund the refund's current status; null for {@code SUPERSEDED} and {@code VERDICT_CHANGED}
+ * @param decision a description of the update, for operators
+ * @param newVerdict the step to run instead; null unless {@code VERDICT_CHANGED}
  */
 public record WriteResult(
-        Result result, @Nullable RefundStatus refund, String decision, CallReport.@Nullable Verdict newVerdict) {
+        Status result, @Nullable RefundStatus refund, String decision, CallReport.@Nullable Verdict newVerdict) {
     public static final WriteResult SUPERSEDED =
-            new WriteResult(Result.SUPERSEDED, null, "nothing: the claim was superseded", null);
+            new WriteResult(Status.SUPERSEDED, null, "no change: the claim was superseded", null);
 
     public static WriteResult verdictChanged(CallReport.Verdict newVerdict) {
         return new WriteResult(
-                Result.VERDICT_CHANGED, null, "nothing: the evidence calls for another step", newVerdict);
+                Status.VERDICT_CHANGED, null, "no change: new information requires a different step", newVerdict);
     }
 
-    public enum Result implements LowerCaseEnum {
+    /** Whether the update was written and, if not, why. */
+    public enum Status implements LowerCaseEnum {
+        /** The update was written. */
         APPLIED,
-        /** The decision was already written by an earlier try of this step. */
+        /** An earlier execution of this activity already wrote the update. */
         ALREADY_APPLIED,
-        /** The evidence calls for another step, so nothing was changed. */
+        /** Nothing was written, because new information, such as a webhook, now requires a different step. */
         VERDICT_CHANGED,
-        /** A newer claim has replaced this one, so nothing was changed. */
+        /** Nothing was written, because a newer claim has replaced this claim. */
         SUPERSEDED
     }
 }

@@ -1,4 +1,4 @@
-/** The values that a workflow exchanges with its activities, which use no clock or I/O. */
+/** The values that the refund workflow exchanges with its activities. These classes use no clock or I/O. */
 @NullMarked
 package dev.refundfence.refund;
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of a request that a signature covers: everything that determines its effect, and nothing that a proxy may change. The host is
  * not covered, so two environments must not share secrets.
  *
- * @param method in capitals
+ * @param method the HTTP method, in upper case
  * @param path as in the request line, still percent-encoded
  * @param query as in the request line, without the question mark; null if there is none
  * @param contentDigest the {@code Content-Digest} header; null if the request has none, which is allowed only without a body
@@ -25,7 +25,7 @@ public record Signable(
         @Nullable String contentDigest,
         @Nullable String idempotencyKey) {
 
-    /** The parts to sign of an outgoing request. {@code body} is an empty array if the request has no body. */
+    /** Returns the parts of an outgoing request that must be signed. {@code body} is an empty array if the request has no body. */
     public static Signable of(String method, URI address, byte[] body, @Nullable String idempotencyKey) {
         return ofBodyHash(method, address, body.length == 0 ? null : Sha256.digest(body), idempotencyKey);
     }

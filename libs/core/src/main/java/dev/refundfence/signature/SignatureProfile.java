@@ -23,7 +23,7 @@ final class SignatureProfile {
 
     private SignatureProfile() {}
 
-    /** A random nonce, by which the server detects a replayed request. */
+    /** Returns a random nonce, which lets the server detect a replayed request. */
     static String newNonce() {
         byte[] bytes = new byte[NONCE_BYTES];
         RANDOM.nextBytes(bytes);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the signatures of known callers' HTTP requests. Immutable and thread-safe. */
 public final class SignatureVerifier {
 
-    /** A caller may have two secrets at once: the old and the new one during a rotation. */
+    /** A caller can have two secrets during a rotation: the old one and the new one. */
     public static final int MAX_SECRETS = 2;
 
     // An unknown caller is checked against a dummy secret, so that timing does not reveal which callers exist.
@@ -40,8 +40,8 @@ public final class SignatureVerifier {
     /**
      * Creates a verifier for these callers.
      *
-     * @param secrets by the caller's name, one or two each
-     * @param maxClockSkew how far a signature's {@code created} may be from now, in both directions
+     * @param secrets one or two secrets per caller, keyed by the caller's name
+     * @param maxClockSkew how far a signature's {@code created} time may be in the past or in the future
      * @throws IllegalArgumentException if a caller has no secret or more than two
      */
     public SignatureVerifier(Map<String, List<SigningSecret>> secrets, Duration maxClockSkew) {
@@ -53,8 +53,8 @@ public final class SignatureVerifier {
 
     private static List<SigningSecret> requireOneOrTwoSecrets(String caller, List<SigningSecret> given) {
         if (given.isEmpty() || given.size() > MAX_SECRETS) {
-            throw new IllegalArgumentException("the caller " + caller + " must have one secret, or two while it changes"
-                    + " from one to the other; it has " + given.size());
+            throw new IllegalArgumentException("the caller " + caller
+                    + " must have one secret, or two during a rotation, but has " + given.size());
         }
         return List.copyOf(given);
     }
@@ -65,24 +65,24 @@ public final class SignatureVerifier {
     /**
      * Checks, in this order, that the headers are present, the signature is valid, and it has not expired.
      *
-     * @param body the raw body; empty if there is none. Null if it has not been read yet: whoever reads it must then check
+     * @param body the raw body; empty if there is none. Pass null if the body has not been read yet. The code that reads it must then call
      *     {@link Signable#matchesBodyDigest} before using it, because the signature covers only the body's digest
      */
     public VerificationResult verify(Signable request, Headers headers, byte @Nullable [] body, Instant now) {
         if (headers.input() == null || headers.signature() == null) {
             return new Rejected(
-                    Reason.SIGNATURE_MISSING, "sign the request: it lacks the header Signature-Input or Signature");
+                    Reason.SIGNATURE_MISSING, "the Signature-Input or Signature header is missing; sign the request");
         }
         ParsedSignature parsed;
         try {
             parsed = ParsedSignature.read(request, headers.input(), headers.signature());
             require(
                     body == null || request.matchesBodyDigest(Sha256.digest(body)),
-                    "Content-Digest must be sha-256=:<base64>: of the raw body, and nothing else");
+                    "Content-Digest must be sha-256=:<base64>: of the raw body, without other digests");
             require(
                     matchesCallersSecret(request, parsed),
-                    "the signature has the right form, but does not match: check keyid and the secret, whose UTF-8 bytes are"
-                            + " the key, and that method, path and query arrive as they were signed");
+                    "the signature does not match the request; check keyid and the secret (use its UTF-8 bytes as the key),"
+                            + " and that the method, path and query did not change after signing");
         } catch (BrokenRuleException broken) {
             return new Rejected(Reason.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
         }
@@ -90,12 +90,12 @@ public final class SignatureVerifier {
         if (age.abs().compareTo(maxClockSkew) > 0) {
             return new Rejected(
                     Reason.SIGNATURE_EXPIRED,
-                    "the signature's created is " + age.abs().toSeconds() + " seconds "
+                    "the signature's created time is " + age.abs().toSeconds() + " seconds "
                             + (age.isNegative() ? "ahead of" : "behind")
                             + " the server's time, which is " + now.getEpochSecond()
-                            + " in seconds since 1970. At most "
+                            + " (Unix time). At most "
                             + maxClockSkew.toSeconds()
-                            + " seconds are allowed; check the clock, and sign each request anew");
+                            + " seconds are allowed; check your clock, and create a new signature for each request");
         }
         return new Verified(parsed.keyId(), parsed.nonce());
     }
@@ -136,7 +136,7 @@ public final class SignatureVerifier {
             Parameters parameters = covered.getParams();
             require(
                     parameters.keySet().equals(SignatureProfile.PARAMETERS),
-                    "Signature-Input must have the parameters created, nonce, keyid and alg, and no other, such as expires");
+                    "Signature-Input must have the parameters created, nonce, keyid and alg; others, such as expires, are not allowed");
             require(
                     stringParameter(parameters, SignatureProfile.ALG).equals(SignatureProfile.ALGORITHM),
                     "alg must be \"" + SignatureProfile.ALGORITHM + "\"");
@@ -144,7 +144,7 @@ public final class SignatureVerifier {
                     SignatureProfile.hasValidNonceLength(stringParameter(parameters, SignatureProfile.NONCE)),
                     "nonce must have 16 to 64 characters");
             if (!(parameters.get(SignatureProfile.CREATED) instanceof IntegerItem created)) {
-                throw new BrokenRuleException("created must be a whole number of seconds since 1970");
+                throw new BrokenRuleException("created must be a Unix timestamp in whole seconds");
             }
             return new ParsedSignature(
                     Instant.ofEpochSecond(created.getAsLong()),
@@ -167,15 +167,15 @@ public final class SignatureVerifier {
                 var members = Parser.parseDictionary(header).get();
                 require(
                         members.keySet().equals(Set.of(SignatureProfile.LABEL)),
-                        name + " must have the label " + SignatureProfile.LABEL + ", and no other");
+                        name + " must have only the label " + SignatureProfile.LABEL);
                 return members.get(SignatureProfile.LABEL);
             } catch (ParseException broken) {
-                throw new BrokenRuleException(name + " must be a dictionary as in RFC 9651");
+                throw new BrokenRuleException(name + " must be a structured field dictionary (RFC 9651)");
             }
         }
 
-        // The signature must cover exactly the request's components, in order. One that left out the idempotency key or
-        // the body's digest would be valid for another request too.
+        // The signature must cover exactly the request's components, in order. A signature that omitted the idempotency
+        // key or the body's digest would also be valid for a different request.
         private static boolean coversExactlyRequestComponents(InnerList covered, Signable request) {
             return covered.get().stream().allMatch(item -> item instanceof StringItem && hasNoParameters(item))
                     && covered.get().stream()
@@ -189,8 +189,8 @@ public final class SignatureVerifier {
         }
     }
 
-    private static void require(boolean holds, String rule) throws BrokenRuleException {
-        if (!holds) {
+    private static void require(boolean condition, String rule) throws BrokenRuleException {
+        if (!condition) {
             throw new BrokenRuleException(rule);
         }
     }

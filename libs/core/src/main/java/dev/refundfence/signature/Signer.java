@@ -17,22 +17,25 @@ public final class Signer {
     private final String keyId;
     private final SigningSecret secret;
 
-    /** {@code keyId} is the caller's name, by which the server finds the secret. */
+    /** Creates a signer. {@code keyId} is the caller's name, which the server uses to find the secret. */
     public Signer(String keyId, SigningSecret secret) {
         this.keyId = keyId;
         this.secret = secret;
     }
 
-    /** The headers to add, for a request that is sent now: {@code Signature-Input}, {@code Signature}, and the digest if it has a body. */
+    /**
+     * Returns the headers for a request that is sent now: {@code Signature-Input}, {@code Signature}, and {@code Content-Digest} if there
+     * is a body.
+     */
     public Map<String, String> sign(Signable request) {
         return sign(request, Instant.now(), SignatureProfile.newNonce());
     }
 
     /**
-     * As {@link #sign(Signable)}, with a given time and nonce.
+     * Like {@link #sign(Signable)}, with a given time and nonce.
      *
-     * @param created to the second
-     * @param nonce of 16 to 64 characters, never used before
+     * @param created the signature's time; fractions of a second are dropped
+     * @param nonce 16 to 64 characters, unique to this request
      */
     Map<String, String> sign(Signable request, Instant created, String nonce) {
         InnerList covered = componentNames(request).withParams(parameters(created, nonce));

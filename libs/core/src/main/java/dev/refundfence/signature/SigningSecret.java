@@ -9,7 +9,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** A secret shared by a caller and a server. Never printed. Immutable and thread-safe. */
 public final class SigningSecret {
 
-    /** The shortest secret: the size of a SHA-256 hash, because a shorter key would weaken the signature. */
+    /** The minimum length of a secret, which is the size of a SHA-256 hash. A shorter key would weaken the signature. */
     public static final int MIN_BYTES = 32;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -23,13 +23,13 @@ public final class SigningSecret {
     /**
      * Uses the text's UTF-8 bytes as the key, without decoding.
      *
-     * @throws IllegalArgumentException if it has fewer than {@link #MIN_BYTES} of them; the text is not in the message
+     * @throws IllegalArgumentException if the text is shorter than {@link #MIN_BYTES} bytes. The message does not include the text
      */
     public static SigningSecret of(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length < MIN_BYTES) {
-            throw new IllegalArgumentException("a signing secret has at least " + MIN_BYTES + " bytes, this one has "
-                    + bytes.length + "; make one with: openssl rand -hex 32");
+            throw new IllegalArgumentException("a signing secret must have at least " + MIN_BYTES + " bytes, but has "
+                    + bytes.length + "; generate one with: openssl rand -hex 32");
         }
         return new SigningSecret(new SecretKeySpec(bytes, ALGORITHM));
     }
@@ -41,7 +41,7 @@ public final class SigningSecret {
             mac.init(key);
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException | InvalidKeyException missing) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, missing);
+            throw new IllegalStateException("this JDK does not support " + ALGORITHM, missing);
         }
     }
 

@@ -7,11 +7,11 @@ public sealed interface VerificationResult {
      * The caller is authentic and the request is unchanged. Replays are not checked here.
      *
      * @param keyId the caller's name
-     * @param nonce must be rejected if this caller already used it on this path
+     * @param nonce the request's nonce. The server must reject the request if this caller has already used the nonce on this path
      */
     record Verified(String keyId, String nonce) implements VerificationResult {}
 
-    /** The request must be rejected. {@code advice} names the broken rule and the fix, and does not reveal which callers exist. */
+    /** The request must be rejected. {@code advice} says what is wrong and how to fix it, without revealing which callers exist. */
     record Rejected(Reason reason, String advice) implements VerificationResult {}
 
     /** The reasons, in the order in which they are checked. */

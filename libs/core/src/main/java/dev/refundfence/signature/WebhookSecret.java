@@ -14,15 +14,15 @@ public final class WebhookSecret {
     private WebhookSecret() {}
 
     /**
-     * The bytes of a secret, written {@code whsec_} and base64.
+     * Decodes a secret that consists of {@code whsec_} followed by base64.
      *
-     * @throws IllegalArgumentException if it is invalid; the message does not contain it
+     * @throws IllegalArgumentException if the secret is invalid. The message does not include the secret
      */
     public static byte[] decode(String text) {
         byte[] bytes = decodeOrEmpty(text);
         if (bytes.length < MIN_BYTES || bytes.length > MAX_BYTES) {
-            throw new IllegalArgumentException("must be " + PREFIX + " and the base64 of " + MIN_BYTES + " to "
-                    + MAX_BYTES + " random bytes; make one with: echo " + PREFIX + "$(openssl rand -base64 32)");
+            throw new IllegalArgumentException("must be " + PREFIX + " followed by the base64 of " + MIN_BYTES + " to "
+                    + MAX_BYTES + " random bytes; generate one with: echo " + PREFIX + "$(openssl rand -base64 32)");
         }
         return bytes;
     }
@@ -30,7 +30,7 @@ public final class WebhookSecret {
     private static byte[] decodeOrEmpty(String text) {
         try {
             return Base64.getDecoder().decode(text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : "");
-        } catch (IllegalArgumentException noBase64) {
+        } catch (IllegalArgumentException notBase64) {
             return new byte[0];
         }
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What makes two requests the same, and the values that are stored with a refund. */
+/** Tests the hash that identifies a repeated request, and the values that are stored with a refund. */
 class RefundValuesTest {
 
     private static ValidRefundRequest request(
@@ -26,15 +26,15 @@ class RefundValuesTest {
                 .hash();
     }
 
-    // Computed by Python: sha256 of payment, NUL, amount, NUL, currency.
+    // The expected value was computed in Python, as the SHA-256 of payment ID, NUL, amount, NUL, currency.
     @Test
-    void the_hash_of_a_request_stays_what_it_is() {
+    void request_hash_is_stable() {
         assertThat(hash("pay-1001", 1500, "TWD"))
                 .isEqualTo("dbea9deebfcef1e8dbecdfd538696485e763eca65ecc68c37556881f83b49313");
     }
 
     @Test
-    void whatever_gives_a_request_its_meaning_changes_its_hash() {
+    void request_hash_covers_payment_amount_and_currency() {
         assertThat(hash("pay-1001", 1500, "TWD"))
                 .isNotEqualTo(hash("pay-1002", 1500, "TWD"))
                 .isNotEqualTo(hash("pay-1001", 1501, "TWD"))
@@ -43,21 +43,21 @@ class RefundValuesTest {
     }
 
     @Test
-    void reason_and_metadata_are_no_part_of_the_meaning() {
+    void request_hash_ignores_reason_and_metadata() {
         var extras = new ValidRefundRequest.Extras("broken", Map.of("ticket", "7"), true);
 
         assertThat(request("pay-1001", 1500, "TWD", extras).hash()).isEqualTo(hash("pay-1001", 1500, "TWD"));
     }
 
     @Test
-    void an_attempt_is_never_negative_and_is_ordered() {
+    void attempts_are_ordered_and_never_negative() {
         assertThat(new Attempt(2)).isGreaterThan(new Attempt(1));
         assertThatThrownBy(() -> new Attempt(-1)).hasMessageContaining("attempt must not be negative");
     }
 
     @ParameterizedTest
     @EnumSource(RefundState.class)
-    void a_stored_state_is_read_back(RefundState state) {
+    void parses_every_stored_refund_state(RefundState state) {
         assertThat(RefundState.of(state.word())).isEqualTo(state);
     }
 }

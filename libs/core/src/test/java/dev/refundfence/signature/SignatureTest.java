@@ -43,12 +43,12 @@ class SignatureTest {
     }
 
     @Test
-    void signed_request_is_verified_with_its_caller_and_nonce() {
+    void valid_signature_returns_caller_and_nonce() {
         assertThat(verifier.verify(order, signed, BODY, NOW)).isEqualTo(new Verified("shop", NONCE));
     }
 
     @Test
-    void headers_are_of_the_written_profile() {
+    void signature_headers_have_documented_format() {
         assertThat(signed.input())
                 .isEqualTo("sig1=(\"@method\" \"@path\" \"@query\" \"content-digest\" \"idempotency-key\")"
                         + ";created=1796040000;nonce=\"nonce-0123456789\";keyid=\"shop\";alg=\"hmac-sha256\"");
@@ -56,7 +56,7 @@ class SignatureTest {
     }
 
     @Test
-    void the_documented_vector_is_what_we_sign() {
+    void signature_matches_documented_example() {
         String body = "{\"payment_id\":\"order-1001\",\"amount_minor\":3000,\"currency\":\"EUR\"}";
         Signable request =
                 Signable.of("POST", URI.create("/v1/refunds"), body.getBytes(StandardCharsets.UTF_8), "return-1");
@@ -69,11 +69,11 @@ class SignatureTest {
     }
 
     @Test
-    void request_without_body_and_key_covers_neither() {
-        Signable look = Signable.of("GET", URI.create("http://127.0.0.1:8090"), NO_BODY, null);
-        Headers headers = headers(new Signer("shop", SECRET), look);
+    void signs_request_without_body_or_idempotency_key() {
+        Signable get = Signable.of("GET", URI.create("http://127.0.0.1:8090"), NO_BODY, null);
+        Headers headers = headers(new Signer("shop", SECRET), get);
         assertThat(headers.input()).startsWith("sig1=(\"@method\" \"@path\" \"@query\");");
-        assertThat(verifier.verify(look, headers, NO_BODY, NOW)).isInstanceOf(Verified.class);
+        assertThat(verifier.verify(get, headers, NO_BODY, NOW)).isInstanceOf(Verified.class);
     }
 
     static Stream<UnaryOperator<Signable>> changes() {
@@ -96,13 +96,13 @@ class SignatureTest {
 
     @ParameterizedTest
     @MethodSource("changes")
-    void no_part_of_the_request_can_be_another_one(UnaryOperator<Signable> change) {
+    void changing_any_signed_part_invalidates_signature(UnaryOperator<Signable> change) {
         assertThat(verifier.verify(change.apply(order), signed, BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @Test
-    void every_single_byte_of_the_body_counts() {
+    void changing_any_body_byte_invalidates_signature() {
         for (byte[] changed : oneByteChanged(BODY)) {
             assertThat(verifier.verify(order, signed, changed, NOW))
                     .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
@@ -112,7 +112,7 @@ class SignatureTest {
     }
 
     @Test
-    void every_single_character_of_both_headers_counts() {
+    void changing_any_header_character_invalidates_signature() {
         for (byte[] changed : oneByteChanged(signed.input().getBytes(StandardCharsets.US_ASCII))) {
             Headers headers = new Headers(new String(changed, StandardCharsets.ISO_8859_1), signed.signature());
             assertThat(verifier.verify(order, headers, BODY, NOW)).isInstanceOf(Rejected.class);
@@ -144,7 +144,7 @@ class SignatureTest {
     }
 
     @Test
-    void request_without_either_header_is_rejected_as_missing() {
+    void missing_signature_header_is_rejected() {
         assertThat(verifier.verify(order, new Headers(null, signed.signature()), BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_MISSING);
         assertThat(verifier.verify(order, new Headers(signed.input(), null), BODY, NOW))
@@ -152,7 +152,7 @@ class SignatureTest {
     }
 
     @Test
-    void wrong_secret_and_unknown_caller_get_the_same_answer() {
+    void wrong_secret_and_unknown_caller_get_same_error() {
         assertThat(verifier.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
         assertThat(verifier.verify(order, headers(new Signer("nobody", SECRET), order), BODY, NOW))
@@ -160,7 +160,7 @@ class SignatureTest {
     }
 
     @Test
-    void both_secrets_hold_during_a_rotation() {
+    void accepts_both_secrets_during_rotation() {
         SignatureVerifier rotating = new SignatureVerifier(Map.of("shop", List.of(OTHER, SECRET)), WINDOW);
         assertThat(rotating.verify(order, signed, BODY, NOW)).isInstanceOf(Verified.class);
         assertThat(rotating.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW))
@@ -169,15 +169,15 @@ class SignatureTest {
 
     @ParameterizedTest
     @CsvSource({"-300, true", "300, true", "-301, false", "301, false"})
-    void time_holds_in_both_directions_to_the_second(long seconds, boolean verified) {
-        VerificationResult verdict = verifier.verify(order, signed, BODY, NOW.plusSeconds(seconds));
-        assertThat(verdict instanceof Verified).isEqualTo(verified);
-        assertThat(verified || ((Rejected) verdict).reason() == Reason.SIGNATURE_EXPIRED)
+    void allows_five_minutes_of_clock_skew(long seconds, boolean verified) {
+        VerificationResult result = verifier.verify(order, signed, BODY, NOW.plusSeconds(seconds));
+        assertThat(result instanceof Verified).isEqualTo(verified);
+        assertThat(verified || ((Rejected) result).reason() == Reason.SIGNATURE_EXPIRED)
                 .isTrue();
     }
 
     @Test
-    void expired_signature_names_the_difference() {
+    void expired_signature_error_shows_clock_difference() {
         assertThat(((Rejected) verifier.verify(order, signed, BODY, NOW.plusSeconds(3_600))).advice())
                 .contains("3600 seconds behind");
         assertThat(((Rejected) verifier.verify(order, signed, BODY, NOW.minusSeconds(3_600))).advice())
@@ -202,7 +202,7 @@ class SignatureTest {
                 "sig1=(",
                 ""
             })
-    void other_form_is_rejected_even_with_the_right_secret(String input) {
+    void rejects_unsupported_format_despite_correct_secret(String input) {
         String parameters = input.contains("(") ? input.substring(input.indexOf('(')) : input;
         String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.signatureBase(parameters)));
         Headers headers = new Headers(input, "sig1=:" + bytes + ":");
@@ -215,13 +215,13 @@ class SignatureTest {
             sig1=            | sig=                   | the label sig1
             "@method" "@path" | "@path" "@method"     | in this order: ("@method" "@path" "@query" "content-digest" "idempotency-key")
             "@query"         | "@query" "@authority"  | exactly these components
-            ;alg=            | ;expires=1;alg=        | no other, such as expires
+            ;alg=            | ;expires=1;alg=        | such as expires, are not allowed
             hmac-sha256      | ed25519                | alg must be
             nonce-0123456789 | short                  | nonce must have 16
             "shop"           | shop                   | keyid must be a string
             "shop"           | "other"                | check keyid and the secret
             """)
-    void a_rejection_names_the_rule_that_is_broken(String right, String wrong, String rule) {
+    void error_explains_what_is_wrong(String right, String wrong, String rule) {
         Headers headers = new Headers(signed.input().replace(right, wrong), signed.signature());
 
         assertThat(((Rejected) verifier.verify(order, headers, BODY, NOW)).advice())
@@ -229,7 +229,7 @@ class SignatureTest {
     }
 
     @Test
-    void second_label_beside_the_first_is_rejected() {
+    void rejects_request_with_two_signatures() {
         Headers two = new Headers(signed.input() + ", sig2=()", signed.signature() + ", sig2=:AA==:");
         assertThat(verifier.verify(order, two, BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
@@ -237,7 +237,7 @@ class SignatureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0123456789abcdef0123456789abcde"})
-    void secret_that_is_empty_or_short_is_rejected_without_being_printed(String text) {
+    void rejects_short_secret_without_printing_it(String text) {
         assertThatThrownBy(() -> SigningSecret.of(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at least 32 bytes")
@@ -254,7 +254,7 @@ class SignatureTest {
     }
 
     @Test
-    void every_request_gets_a_nonce_of_its_own() {
+    void each_request_gets_a_new_nonce() {
         Signer signer = new Signer("shop", SECRET);
         assertThat(signer.sign(order).get("Signature-Input"))
                 .isNotEqualTo(signer.sign(order).get("Signature-Input"));

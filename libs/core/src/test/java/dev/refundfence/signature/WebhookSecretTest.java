@@ -17,20 +17,20 @@ class WebhookSecretTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "whsec_", "whsec_none-of-base64!", "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0"})
-    void secret_of_another_form_is_rejected_without_being_printed(String secret) {
-        rejected(secret);
+    void rejects_malformed_secret_without_printing_it(String secret) {
+        assertRejected(secret);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {23, 65})
-    void secret_that_is_too_short_or_too_long_is_rejected_without_being_printed(int bytes) {
-        rejected("whsec_" + base64(bytes));
+    void rejects_secret_of_wrong_length(int bytes) {
+        assertRejected("whsec_" + base64(bytes));
     }
 
-    private static void rejected(String secret) {
+    private static void assertRejected(String secret) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> WebhookSecret.decode(secret))
-                .withMessage("must be whsec_ and the base64 of 24 to 64 random bytes; make one with:"
+                .withMessage("must be whsec_ followed by the base64 of 24 to 64 random bytes; generate one with:"
                         + " echo whsec_$(openssl rand -base64 32)");
     }
 

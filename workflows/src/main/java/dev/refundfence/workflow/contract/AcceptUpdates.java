@@ -21,13 +21,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Sends the update {@code accept} to a refund's open run, or starts one. The update is retried if the run closes meanwhile. Every failure is a
- * {@link NoResponseException}. Thread-safe.
+ * Sends the {@code accept} update to a refund's open run, and starts a run if there is none. The update is retried if the run closes at the
+ * same moment. All failures are thrown as {@link NoResponseException}. Thread-safe.
  */
 final class AcceptUpdates {
 
-    // How often an update is tried if it keeps hitting a closing run.
-    // Closing takes milliseconds, so more failures have another cause.
+    // The maximum number of tries when the update keeps reaching a run that is closing. A run closes within
+    // milliseconds, so further failures must have a different cause.
     private static final int MAX_UPDATE_TRIES = 8;
     private static final Duration RETRY_BASE_PAUSE = Duration.ofMillis(10);
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
@@ -45,13 +45,14 @@ final class AcceptUpdates {
         for (int tries = 1; ; tries++) {
             try {
                 return callOnceConnected(
-                        deadline, () -> start(request, options).getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS));
+                        deadline,
+                        () -> start(request, options).getResult(deadline.remainingNanos(), TimeUnit.NANOSECONDS));
             } catch (WorkflowException e) {
                 if (tries == MAX_UPDATE_TRIES || !hitClosingRun(e)) {
-                    throw noAnswer(e);
+                    throw noResponse(e);
                 }
             } catch (TimeoutException | StatusRuntimeException e) {
-                throw noAnswer(e);
+                throw noResponse(e);
             }
             deadline.pause(RETRY_BASE_PAUSE.multipliedBy(1L << tries));
         }
@@ -61,9 +62,10 @@ final class AcceptUpdates {
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options);
         UpdateOptions<AcceptResult> update = UpdateOptions.newBuilder(AcceptResult.class)
                 .setUpdateName("accept")
-                // For a known id, Temporal would return its recorded result without asking the database.
+                // Use a new update ID each time. For a repeated ID, Temporal would return the recorded result without
+                // checking the database.
                 .setUpdateId(UUID.randomUUID().toString())
-                // Wait only for ACCEPTED here: a wait for COMPLETED would not end while the database is unavailable.
+                // Wait only for ACCEPTED. A wait for COMPLETED would block for as long as the database is unavailable.
                 .setWaitForStage(WorkflowUpdateStage.ACCEPTED)
                 .build();
         return WorkflowClient.startUpdateWithStart(
@@ -72,15 +74,15 @@ final class AcceptUpdates {
 
     private <R> R callOnceConnected(Deadline deadline, Supplier<R> request) throws TimeoutException {
         return deadline.callOrTimeOut(() -> {
-            while (!deadline.isOver() && isUnreachable()) {
+            while (!deadline.hasPassed() && isUnreachable()) {
                 deadline.pause(RECONNECT_PAUSE);
             }
             return request.get();
         });
     }
 
-    // The SDK reads the server's capabilities before its first request, and gives up on that after five seconds. So
-    // wait for them here, within our own deadline. Once read, they are cached.
+    // The SDK fetches the server's capabilities before its first request, and gives up after five seconds. Fetch them
+    // here first, so that our own deadline applies. The SDK then caches them.
     private boolean isUnreachable() {
         try {
             var unused =
@@ -93,13 +95,13 @@ final class AcceptUpdates {
         }
     }
 
-    private NoResponseException noAnswer(Exception cause) {
+    private NoResponseException noResponse(Exception cause) {
         return new NoResponseException(
-                "no answer through Temporal: " + new ConnectionProblems(client).explain(cause), cause);
+                "no response through Temporal: " + new ConnectionProblems(client).explain(cause), cause);
     }
 
-    // The server reports a closing run in three ways: the run closed before the update began, it closed while the
-    // update waited, or its last task failed because a signal arrived.
+    // The server reports a closing run in three ways: the run closed before the update started, the run closed while
+    // the update was waiting, or the run's last workflow task failed because a signal arrived.
     private static boolean hitClosingRun(WorkflowException e) {
         boolean closedWhileWaiting = e.getCause() instanceof ApplicationFailure failure
                 && "AcceptedUpdateCompletedWorkflow".equals(failure.getType());
@@ -115,16 +117,16 @@ final class AcceptUpdates {
         }
 
         /** Zero or negative once the deadline has passed. */
-        long leftNanos() {
+        long remainingNanos() {
             return endNanos - System.nanoTime();
         }
 
-        boolean isOver() {
-            return leftNanos() <= 0;
+        boolean hasPassed() {
+            return remainingNanos() <= 0;
         }
 
         /**
-         * Runs requests to Temporal and cancels them at the deadline. Otherwise the SDK retries for ever while no worker takes an
+         * Runs calls to Temporal and cancels them at the deadline. Without a deadline, the SDK retries forever if no worker picks up an
          * update.
          *
          * @throws TimeoutException if the deadline passes first; its cause is the last request's failure
@@ -132,14 +134,14 @@ final class AcceptUpdates {
         <T> T callOrTimeOut(Supplier<T> call) throws TimeoutException {
             Context.CancellableContext context = Context.current().withCancellation();
             CompletableFuture<Object> done = new CompletableFuture<>();
-            var unused = done.orTimeout(Math.max(0, leftNanos()), TimeUnit.NANOSECONDS)
+            var unused = done.orTimeout(Math.max(0, remainingNanos()), TimeUnit.NANOSECONDS)
                     // Cancel without a cause: the SDK would retry after a TimeoutException.
                     .whenComplete((nothing, late) -> context.cancel(null));
             Context before = context.attach();
             try {
                 return call.get();
             } catch (RuntimeException e) {
-                if (isOver()) {
+                if (hasPassed()) {
                     throw timeoutException(e);
                 }
                 throw e;
@@ -151,14 +153,14 @@ final class AcceptUpdates {
 
         private static TimeoutException timeoutException(RuntimeException cause) {
             TimeoutException timeout =
-                    new TimeoutException("no answer in time; the request may still take effect, and is safe to repeat");
+                    new TimeoutException("timed out; the request may still take effect, and is safe to retry");
             timeout.initCause(cause);
             return timeout;
         }
 
         void pause(Duration time) {
             try {
-                TimeUnit.NANOSECONDS.sleep(Math.min(time.toNanos(), leftNanos()));
+                TimeUnit.NANOSECONDS.sleep(Math.min(time.toNanos(), remainingNanos()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new NoResponseException("interrupted", e);

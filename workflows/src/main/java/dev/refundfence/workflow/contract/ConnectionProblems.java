@@ -10,14 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Explains a client's failed calls to Temporal, with the setting that is probably wrong. Thread-safe. */
+/** Turns a failed call to Temporal into a message that points to the setting that is probably wrong. Thread-safe. */
 record ConnectionProblems(WorkflowClient client) {
 
     private static final long CHECK_TIMEOUT_SECONDS = 10;
-    private static final String NAMESPACE_ADVICE = "Use the namespace that Refund Fence has in TEMPORAL_NAMESPACE"
+    private static final String NAMESPACE_ADVICE = "Use the same namespace as Refund Fence's TEMPORAL_NAMESPACE"
             + " (in Spring Boot: set refund-fence.temporal.namespace)";
 
-    /** Empty if Refund Fence has run in the namespace, or if Temporal does not tell us. */
+    /**
+     * Describes what is wrong with the namespace. Returns empty if Refund Fence has run in the namespace, or if the check is inconclusive.
+     */
     Optional<String> checkNamespace() {
         try {
             var unused = client.getWorkflowServiceStubs()
@@ -36,7 +38,7 @@ record ConnectionProblems(WorkflowClient client) {
     String explain(Exception failure) {
         if (failure instanceof TimeoutException) {
             return client.getWorkflowServiceStubs().getRawChannel().getState(false) == ConnectivityState.READY
-                    ? "no refund worker answered in time in " + namespace() + ". Is Refund Fence running? "
+                    ? "no refund worker responded in time in " + namespace() + ". Is Refund Fence running? "
                             + NAMESPACE_ADVICE
                     : "Temporal at " + address() + " is unreachable. Check that address and the TLS settings"
                             + " (in Spring Boot: spring.temporal.connection)";
@@ -45,13 +47,14 @@ record ConnectionProblems(WorkflowClient client) {
         String error = Objects.requireNonNullElse(failure.getCause(), failure).toString();
         return switch (status.getCode()) {
             case UNAUTHENTICATED, PERMISSION_DENIED ->
-                error + ". Check that the API key or certificate may write to " + namespace() + ". " + NAMESPACE_ADVICE;
+                error + ". Check that the API key or certificate has write access to " + namespace() + ". "
+                        + NAMESPACE_ADVICE;
             default -> wrongNamespace(status).orElse(error);
         };
     }
 
-    // Temporal has no codes of their own for these errors. Refund Fence adds its search attributes at startup, so a
-    // namespace without them is not the one that it runs in.
+    // Temporal has no specific codes for these errors, so match on the description. Refund Fence registers its search
+    // attributes at startup, so a namespace without them must be the wrong namespace.
     private Optional<String> wrongNamespace(Status status) {
         String description = Objects.requireNonNullElse(status.getDescription(), "");
         if (status.getCode() == Status.Code.NOT_FOUND && description.startsWith("Namespace")) {

@@ -6,14 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A captured payment as a caller registers it, not yet validated. Its caller and id are those of the request that carries it.
+ * A caller's request to register a captured payment, before validation. The caller and the payment ID come from the enclosing request.
  *
- * @param provider the provider's name, as the refund workers are configured for it
- * @param providerAccount the merchant account that it was taken with; null means the provider's currently configured account
- * @param providerPaymentId the provider's id of the payment
+ * @param provider the provider's name in Refund Fence's settings
+ * @param providerAccount the merchant account that took the payment; null for the account that is currently configured for the provider
+ * @param providerPaymentId the provider's payment ID
  * @param seller the seller's account that holds the payment, such as Stripe's {@code acct_…}; null for the merchant's own payment
- * @param capturedMinor integer minor units, more than zero; null, like {@code currency}, if the provider is to be asked
- * @param currency upper-case ISO 4217 code
+ * @param capturedMinor the captured amount in minor units, greater than zero. Leave this and {@code currency} null to read both from the
+ *     provider
+ * @param currency an upper-case ISO 4217 code
  * @param earlierRefunds refunds of this payment that other systems have already made; null means none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,7 +27,7 @@ public record PaymentRequest(
         @Nullable String currency,
         @Nullable List<EarlierRefund> earlierRefunds) {
 
-    /** A payment at the provider's configured account, without a seller or earlier refunds. */
+    /** Creates a payment on the provider's configured account, without a seller or earlier refunds. */
     public static PaymentRequest of(String provider, String providerPaymentId, long capturedMinor, String currency) {
         return new PaymentRequest(provider, null, providerPaymentId, null, capturedMinor, currency, null);
     }

@@ -18,13 +18,15 @@ import org.jspecify.annotations.Nullable;
 /** Validates the format of payment registrations. Thread-safe. */
 public final class PaymentRequestValidator {
 
-    // The lengths are the columns' widths. Only characters that are safe in logs and terminals are allowed.
+    // The maximum lengths match the database columns. Only characters that are safe in logs and terminals are allowed.
     private static final Pattern PROVIDER_NAME_PATTERN = Pattern.compile("[a-z0-9-]{1,32}");
     private static final Pattern ACCOUNT_PATTERN = Pattern.compile("[\\x21-\\x7e]{1,128}");
     private static final Pattern SELLER_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,128}");
     private static final Pattern PROVIDER_ID_PATTERN = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
-    /** How many refunds a registration may declare as already made. It is limited because the payment is locked while they are stored. */
+    /**
+     * The maximum number of earlier refunds in one registration. There is a limit because the payment stays locked while they are stored.
+     */
     public static final int MAX_EARLIER_REFUNDS = 500;
 
     // A refund date before this one is a mistake, such as a zero timestamp or a wrong unit.
@@ -34,14 +36,18 @@ public final class PaymentRequestValidator {
 
     public sealed interface ParseResult {}
 
-    /** Well formed. Whether the provider is configured and the payment id is unused is checked later, when the payment is stored. */
+    /**
+     * A well-formed registration. Whether the provider is configured and the payment ID is unused is checked later, when the payment is
+     * stored.
+     */
     public record Parsed(ValidPaymentRequest request) implements ParseResult {}
 
-    /** Malformed. {@code message} names the field and the fix. */
+    /** A malformed registration. {@code message} says which field is wrong and how to fix it. */
     public record Rejected(RejectionCode code, String message) implements ParseResult {}
 
     /**
-     * Checks the ids, then the captured amount, then the earlier refunds, and returns the first error or the valid request. Never throws.
+     * Validates the IDs, the captured amount and the earlier refunds, in that order. Returns the first error or the valid request. Never
+     * throws.
      */
     public static ParseResult parse(String caller, String paymentId, PaymentRequest request) {
         Rejected error = checkIds(caller, paymentId, request);
@@ -92,7 +98,7 @@ public final class PaymentRequestValidator {
         }
         String account = request.providerAccount();
         if (account != null && !ACCOUNT_PATTERN.matcher(account).matches()) {
-            return bodyInvalid("provider_account must be 1 to 128 visible ASCII characters, or be left out");
+            return bodyInvalid("provider_account must be 1 to 128 visible ASCII characters, or be omitted");
         }
         if (isMissing(request.providerPaymentId())
                 || !PROVIDER_ID_PATTERN.matcher(request.providerPaymentId()).matches()) {
@@ -102,7 +108,7 @@ public final class PaymentRequestValidator {
         if (request.seller() != null
                 && !SELLER_PATTERN.matcher(request.seller()).matches()) {
             return bodyInvalid(
-                    "seller must be the provider's id of the seller's account, 1 to 128 characters of A-Z a-z 0-9 _ -, or be left out");
+                    "seller must be the seller's account ID at the provider, 1 to 128 characters of A-Z a-z 0-9 _ -, or be omitted");
         }
         return null;
     }
@@ -112,7 +118,7 @@ public final class PaymentRequestValidator {
             return request.capturedMinor() == null && request.currency() == null
                     ? null
                     : bodyInvalid(
-                            "captured_minor and currency must be given together, or both be left to the provider");
+                            "captured_minor and currency must be set together; omit both to read them from the provider");
         }
         if (!Money.isCurrency(Money.normalizeCurrency(request.currency()))) {
             return new Rejected(RejectionCode.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
@@ -120,7 +126,7 @@ public final class PaymentRequestValidator {
         if (request.capturedMinor() <= 0 || request.capturedMinor() > Money.MAX_MINOR) {
             return new Rejected(
                     RejectionCode.AMOUNT_INVALID,
-                    "captured_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is "
+                    "captured_minor must be 1 to " + Money.MAX_MINOR + " minor units, but is "
                             + request.capturedMinor());
         }
         return null;
@@ -129,7 +135,7 @@ public final class PaymentRequestValidator {
     private static @Nullable Rejected checkEarlierRefunds(List<EarlierRefund> refunds) {
         if (refunds.size() > MAX_EARLIER_REFUNDS) {
             return bodyInvalid(
-                    "earlier_refunds must have at most " + MAX_EARLIER_REFUNDS + " entries; it has " + refunds.size());
+                    "earlier_refunds must have at most " + MAX_EARLIER_REFUNDS + " entries, but has " + refunds.size());
         }
         Set<String> keys = new HashSet<>();
         Set<String> ids = new HashSet<>();
@@ -147,26 +153,27 @@ public final class PaymentRequestValidator {
         String key = refund.operationKey();
         String id = refund.providerRefundId();
         if (refund.amountMinor() <= 0 || refund.amountMinor() > Money.MAX_MINOR) {
-            return ".amount_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + refund.amountMinor();
+            return ".amount_minor must be 1 to " + Money.MAX_MINOR + " minor units, but is " + refund.amountMinor();
         }
         if (refund.refundedAt() != null && refund.refundedAt().isBefore(EARLIEST_REFUND_DATE)) {
-            return ".refunded_at must be after the year 1999, or be left out";
+            return ".refunded_at must be after the year 1999, or be omitted";
         }
         if (key != null && !OperationKey.isValid(key)) {
-            return ".operation_key must be " + OperationKey.FORMAT_DESCRIPTION + ", or be left out";
+            return ".operation_key must be " + OperationKey.FORMAT_DESCRIPTION + ", or be omitted";
         }
-        // No provider's refund id has a colon. It is reserved for the ids that we make up for refunds without one.
+        // No provider uses a colon in refund IDs. The colon is reserved for the IDs that we generate for refunds that
+        // have no provider ID.
         if (id != null && (!PROVIDER_ID_PATTERN.matcher(id).matches() || id.contains(":"))) {
-            return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
+            return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be omitted";
         }
         if (id != null && refund.wasPaidAnotherWay()) {
-            return ".provider_refund_id must be left out with paid_another_way, also if a refund at the provider failed first";
+            return ".provider_refund_id must be omitted when paid_another_way is true, even if a refund at the provider failed first";
         }
         if (key != null && !keys.add(key)) {
-            return ".operation_key is also in an earlier entry; name each refund once";
+            return ".operation_key duplicates an earlier entry; list each refund only once";
         }
         return id != null && !ids.add(id)
-                ? ".provider_refund_id is also in an earlier entry; name each refund once"
+                ? ".provider_refund_id duplicates an earlier entry; list each refund only once"
                 : null;
     }
 

@@ -12,37 +12,40 @@ import io.temporal.activity.ActivityMethod;
 import java.util.UUID;
 
 /**
- * The steps of a refund. Temporal may run any of them twice or late, so each is idempotent, or does nothing unless its {@link Fence} (a
- * fencing token) belongs to the refund's newest claim.
+ * The steps of a refund. Temporal may run any activity twice or late. Each activity is therefore either idempotent, or does nothing unless
+ * its {@link Fence} (a fencing token) belongs to the refund's newest claim.
  *
- * <p>The last five end a claim. Each checks the stored evidence under the refund's lock, and writes only what its name says. If the evidence
- * now calls for another of them, it writes nothing and returns that as {@link WriteResult#newVerdict}.
+ * <p>Five activities write the result of a provider call and release the claim: {@link #complete}, {@link #reschedule}, {@link #fail},
+ * {@link #closeAsPaidAnotherWay} and {@link #manualReview}. Each locks the refund and checks the provider's stored responses and webhooks
+ * again. If a different activity now applies, it writes nothing and returns that step as {@link WriteResult#newVerdict}.
  */
 @ActivityInterface
 public interface RefundActivities {
 
-    /** Validates and stores the request and reserves its amount, or returns what is already stored. */
+    /** Validates the request, stores the refund and reserves its amount. For a repeated request, returns the existing refund. */
     @ActivityMethod(name = "accept")
     IntakeResult accept(RefundRequest request);
 
-    /** Cancels the refund if it cannot have been paid, and records that in the audit log. */
+    /** Cancels the refund if it is certain that nothing was paid, and records the cancellation in the audit log. */
     @ActivityMethod(name = "cancel")
     CancelResult cancel(RefundKey key);
 
-    /** After a cancellation that came too late: terminates the calling run, and starts a new one. Both say why. */
+    /**
+     * Terminates the calling run and starts a new one, after a cancellation that came too late. Both runs show the reason in Temporal's UI.
+     */
     @ActivityMethod(name = "replaceRun")
     void replaceRun(RefundKey key);
 
     /**
-     * Takes the exclusive right to make one provider call for the refund, if a call is due and the provider's rate limit has room.
-     * {@code claimId} is random, and the same in retries.
+     * Acquires the exclusive right to make one provider call for the refund, if a call is due and the provider's rate limit allows it.
+     * {@code claimId} is a random ID that stays the same when the activity is retried.
      */
     @ActivityMethod(name = "claim")
     ClaimResult claim(RefundKey key, UUID claimId);
 
     /**
-     * Sends the refund to the provider, if the claim is still the newest and has made no call yet. It has no retries, but an operator's
-     * Reset or Unpause can still run it again, and then it sends nothing.
+     * Sends the refund to the provider, if the claim is still the newest and has not made a call yet. This activity is not retried. If an
+     * operator runs it again with Reset or Unpause, it sends nothing.
      */
     @ActivityMethod(name = "send")
     CallReport send(Fence fence, Permits permits);
@@ -63,11 +66,11 @@ public interface RefundActivities {
     @ActivityMethod(name = "fail")
     WriteResult fail(Fence fence);
 
-    /** Records that a lost dispute has already paid the customer. */
+    /** Records that the customer already has the money from a dispute that the merchant lost. */
     @ActivityMethod(name = "closeAsPaidAnotherWay")
     WriteResult closeAsPaidAnotherWay(Fence fence);
 
-    /** Hands the refund to an operator. */
+    /** Moves the refund to manual review, where an operator decides. */
     @ActivityMethod(name = "manualReview")
     WriteResult manualReview(Fence fence);
 
@@ -75,9 +78,11 @@ public interface RefundActivities {
     enum CancelResult {
         /** Nothing was or will be paid. */
         CANCELLED,
-        /** It cannot be decided now, for example in recovery mode or while another run has the claim. */
+        /** The refund cannot be cancelled right now, for example in recovery mode or while another run holds the claim. */
         TRY_LATER,
-        /** The provider may have paid the refund, or it has ended in another way, or the database does not have it. */
+        /**
+         * The provider may have paid the refund, the refund reached a different final state, or the refund is missing from the database.
+         */
         TOO_LATE
     }
 }

@@ -6,25 +6,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of {@link RefundWorkflow}, not yet validated (docs/reference/workflow.md). Create it with {@link #of}. Everything but
- * {@code encryptedText} is readable in Temporal's UI, so put no personal data into it, or let {@link RequestSigner#sign} encrypt that.
+ * The input of {@link RefundWorkflow}, before validation (docs/reference/workflow.md). Create it with {@link #of}.
+ *
+ * <p>Every field except {@code encryptedText} is readable in Temporal's UI. If the reason, metadata or provider fields contain personal
+ * data, encrypt them with {@link RequestSigner#sign}. Do not put personal data in other fields.
  *
  * @param caller the caller's name in Refund Fence's settings; {@code a-z 0-9 -}, at most 64 characters
- * @param operationKey the idempotency key, created when the refund was decided and stored before the first request
- * @param paymentId the caller's own id of the payment
- * @param amountMinor integer minor units, more than zero; null with {@code all}
- * @param currency upper-case ISO 4217 code, the payment's
+ * @param operationKey the idempotency key. Create it when you decide to refund, and store it before the first request
+ * @param paymentId the caller's own payment ID
+ * @param amountMinor the amount in minor units, greater than zero; null if {@code all} is true
+ * @param currency the payment's currency, as an upper-case ISO 4217 code
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
- * @param bulk true if the refund is one of many that can wait, so that single refunds overtake it; null means false
- * @param payment the payment, to be registered first; null if it is registered already
- * @param all true to request all that is left of the payment; null means false
- * @param seenRefundableMinor the refundable balance that a person saw, in minor units. A new key with another balance is rejected. Null for
- *     no such condition
- * @param providerFields fields for the payment's provider, by the provider's own names; null means none
- * @param note only for readers of Temporal's UI, and not stored; null if none
- * @param signature set by {@link RequestSigner#sign}, and never the secret itself; null if unsigned
- * @param encryptedText reason, metadata and provider fields, as {@link RequestSigner#sign} has encrypted them; null if there are none
+ * @param bulk true if the refund is part of a bulk job that can wait. Other refunds take priority over bulk refunds. Null means false
+ * @param payment a payment to register first; null if the payment is already registered
+ * @param all true to refund the payment's whole remaining balance; null means false
+ * @param seenRefundableMinor the refundable balance that a user saw, in minor units. A new request is rejected if the actual balance
+ *     differs. Null skips this check
+ * @param providerFields provider-specific fields, using the provider's own names; null means none
+ * @param note a note for readers of Temporal's UI, which is not stored in the database; null if none
+ * @param signature the signature from {@link RequestSigner#sign}; null if unsigned. Never put the secret itself here
+ * @param encryptedText the reason, metadata and provider fields, encrypted by {@link RequestSigner#sign}; null if there are none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RefundRequest(
@@ -83,7 +85,7 @@ public record RefundRequest(
                 caller, operationKey, paymentId, amountMinor, currency, null, null, null, null, null, null, null);
     }
 
-    /** A copy that registers {@code payment} first. */
+    /** Returns a copy that registers {@code payment} before requesting the refund. */
     public RefundRequest withPayment(PaymentRequest payment) {
         return new RefundRequest(
                 caller,
@@ -103,7 +105,10 @@ public record RefundRequest(
                 encryptedText);
     }
 
-    /** Whether it only names a stored refund. A run with such an input waits for that refund, and requests no money. */
+    /**
+     * Whether this input is only the key of an existing refund. A run with such an input continues that refund, and does not request a new
+     * one.
+     */
     @JsonIgnore
     public boolean isKeyOnly() {
         return paymentId == null && amountMinor == null && currency == null && all == null;
@@ -151,11 +156,11 @@ public record RefundRequest(
                 encryptedText);
     }
 
-    boolean asksForAll() {
+    boolean isForWholeBalance() {
         return Boolean.TRUE.equals(all);
     }
 
-    /** Whether it has a field that may hold personal data. */
+    /** Whether the request has a reason, metadata or provider fields, which may hold personal data. */
     boolean hasText() {
         return reason != null || (metadata != null && !metadata.isEmpty()) || providerFields != null;
     }

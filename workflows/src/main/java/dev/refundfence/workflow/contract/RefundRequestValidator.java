@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Validates refund requests as they arrive, and converts them from and to their wire form. Thread-safe. */
+/** Validates incoming refund requests, and converts them to and from their wire form. Thread-safe. */
 public final class RefundRequestValidator {
 
     /** The maximum length of a reason, in characters. */
@@ -25,10 +25,10 @@ public final class RefundRequestValidator {
 
     public sealed interface ParseResult {}
 
-    /** Well formed. Whether it fits its payment is checked later, when it is stored. */
+    /** A well-formed request. It is checked against its payment later, when the refund is stored. */
     public record Parsed(ValidRefundRequest request) implements ParseResult {}
 
-    /** Malformed, and rejected without being stored. {@code message} names the field and the fix. */
+    /** A malformed request, which is not stored. {@code message} says which field is wrong and how to fix it. */
     public record Rejected(RejectionCode code, String message) implements ParseResult {}
 
     /**
@@ -57,7 +57,7 @@ public final class RefundRequestValidator {
     /** Converts a validated request back to its unsigned wire form. */
     public static RefundRequest toWireForm(ValidRefundRequest request) {
         Extras extras = request.extras();
-        // Null leaves a field out of the JSON.
+        // Null fields are omitted from the JSON.
         return new RefundRequest(
                 request.key().caller().value(),
                 request.key().operationKey().value(),
@@ -73,7 +73,7 @@ public final class RefundRequestValidator {
                 extras.providerFields().isEmpty() ? null : extras.providerFields());
     }
 
-    /** The request's key; null if the caller's name or the operation key is malformed. */
+    /** Returns the request's key, or null if the caller's name or the operation key is malformed. */
     public static @Nullable RefundKey keyIfValid(RefundRequest request) {
         return checkKey(request) == null ? key(request) : null;
     }
@@ -89,7 +89,7 @@ public final class RefundRequestValidator {
                         Boolean.TRUE.equals(request.bulk()),
                         providerFieldsOf(request)),
                 payment,
-                request.asksForAll(),
+                request.isForWholeBalance(),
                 request.seenRefundableMinor());
     }
 
@@ -121,12 +121,12 @@ public final class RefundRequestValidator {
         if (isMissing(request.currency()) || !Money.isCurrency(Money.normalizeCurrency(request.currency()))) {
             return bodyInvalid("currency must be an ISO 4217 code, such as EUR");
         }
-        if (!request.asksForAll() && request.amountMinor() == null) {
+        if (!request.isForWholeBalance() && request.amountMinor() == null) {
             return bodyInvalid(
-                    "amount_minor is missing; give minor units, such as 3000 for 30.00 EUR, or set all to true");
+                    "amount_minor is missing; specify the amount in minor units, such as 3000 for 30.00 EUR, or set all to true");
         }
-        if (request.asksForAll() && amountOf(request) != 0) {
-            return bodyInvalid("all: give either this or amount_minor, not both");
+        if (request.isForWholeBalance() && amountOf(request) != 0) {
+            return bodyInvalid("all: set either all or amount_minor, not both");
         }
         Long seen = request.seenRefundableMinor();
         if (seen != null && (seen < 0 || seen > Money.MAX_MINOR)) {
@@ -135,14 +135,14 @@ public final class RefundRequestValidator {
         String reason = request.reason();
         if (reason != null && reason.length() > MAX_REASON_LENGTH) {
             return bodyInvalid(
-                    "reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());
+                    "reason must have at most " + MAX_REASON_LENGTH + " characters, but has " + reason.length());
         }
         try {
             var unused = providerFieldsOf(request);
         } catch (IllegalArgumentException malformed) {
             return bodyInvalid(String.valueOf(malformed.getMessage()));
         }
-        return containsNull(request.metadata()) ? bodyInvalid("metadata must not hold null") : null;
+        return containsNull(request.metadata()) ? bodyInvalid("metadata must not contain null") : null;
     }
 
     private static Map<String, Object> providerFieldsOf(RefundRequest request) {

@@ -14,24 +14,25 @@ import io.temporal.common.SearchAttributes;
 /** Starts and wakes a refund's workflow, for {@link TemporalRefundClient} and the application's dispatcher. */
 public final class RefundStarts {
 
-    /** What Temporal's UI shows after a cancellation that could not stop the refund. */
+    /** The termination reason that Temporal's UI shows when a cancellation could not stop the refund. */
     public static final String TOO_LATE_TO_CANCEL =
-            "Too late to cancel: this refund has ended or may have been paid. A new run has its outcome.";
+            "Too late to cancel: this refund is finished or may have been paid. See the newest run for the outcome.";
 
-    // Temporal's lowest priority. Runs without one have 3, so single refunds overtake a backlog of bulk refunds' tasks.
+    // Priority 5 is Temporal's lowest, and the default is 3. Other refunds therefore run ahead of a backlog of bulk
+    // refunds.
     private static final Priority BULK_PRIORITY =
             Priority.newBuilder().setPriorityKey(5).build();
 
     private RefundStarts() {}
 
     /**
-     * Options that join the open run or start one. A closed run's workflow id may be reused, which is Temporal's default: Temporal forgets
-     * ids after its retention, so only the database can tell whether a refund is done.
+     * Returns options that join the refund's open run, or start a new run. The workflow ID of a closed run can be reused, which is
+     * Temporal's default. Temporal forgets IDs after its retention period, so only the database knows whether a refund is finished.
      */
     public static WorkflowOptions options(ValidRefundRequest request) {
         return options(request.key()).toBuilder()
                 .setPriority(request.extras().bulk() ? BULK_PRIORITY : null)
-                .setStaticSummary("Refund " + (request.all() ? "all that is left" : request.amount()) + " of "
+                .setStaticSummary("Refund " + (request.all() ? "the remaining balance" : request.amount()) + " for "
                         + request.paymentId())
                 .setTypedSearchAttributes(SearchAttributes.newBuilder()
                         .set(
@@ -53,14 +54,14 @@ public final class RefundStarts {
                 .build();
     }
 
-    /** Signals the open run, or starts one, so that it reads the stored refund again. */
+    /** Makes the workflow read the stored refund again, by signaling the open run or starting a new one. */
     public static void wakeOrStart(WorkflowClient client, ValidRefundRequest stored) {
         var unused = stub(client, options(stored)).signalWithStart("wake", new Object[0], new Object[] {input(stored)});
     }
 
     /**
-     * Starts the refund's run, or wakes it if one is open. With Temporal's eager start, a free worker of {@code client}
-     * gets the first workflow task directly, without polling.
+     * Starts the refund's run, or wakes it if it is already open. Uses Temporal's eager start, so an idle worker of {@code client} receives
+     * the first workflow task without polling.
      */
     public static void startEagerlyOrWake(WorkflowClient client, ValidRefundRequest stored) {
         if (!start(client, stored, true)) {
@@ -86,7 +87,10 @@ public final class RefundStarts {
         }
     }
 
-    /** Terminates a run whose cancellation came too late, and starts another. If that start fails, the dispatcher starts a run for a refund that is still open. */
+    /**
+     * Terminates a run whose cancellation came too late, and starts a new run. If the start fails and the refund is not finished, the
+     * dispatcher starts the run later.
+     */
     public static void replaceCancelledRun(WorkflowClient client, RefundKey key, String runId) {
         client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                         .setWorkflowId(WorkflowIds.forRefund(key))
@@ -97,10 +101,10 @@ public final class RefundStarts {
                 .start(
                         StoredRefundInput.withNote(
                                 key,
-                                "Too late to cancel: this refund has ended or may have been paid. Earlier runs show what was sent."));
+                                "Too late to cancel: this refund is finished or may have been paid. Earlier runs show what was sent."));
     }
 
-    // Untyped, because its input is a StoredRefundInput.
+    // The stub is untyped, because the input is a StoredRefundInput instead of a RefundRequest.
     private static WorkflowStub stub(WorkflowClient client, WorkflowOptions options) {
         return client.newUntypedWorkflowStub(RefundWorkflow.class.getSimpleName(), options);
     }

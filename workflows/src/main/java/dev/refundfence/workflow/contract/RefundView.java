@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the query {@code status}: the refund as its workflow last read it from the database.
+ * The result of the {@code status} query: the refund as its workflow last read it from the database.
  *
- * @param state the state; {@code unknown} until the run has read the refund
- * @param nextAction {@code send} or {@code reconcile} (look up at the provider); null once the refund has ended
- * @param attempt how often workers have claimed the refund for a provider call
- * @param waitsFor the cause of its wait, as in {@link RefundSearchAttributes#WAITS_FOR}; null unless the refund is open
- * @param reason why it waits, is in review or failed; null if none
- * @param providerRefundId the provider's id; null while none is known
+ * @param state the refund's state; {@code unknown} until the run has read the refund
+ * @param nextAction {@code send}, or {@code reconcile} for a lookup at the provider; null in a final state
+ * @param attempt the number of times that the refund has been claimed for a provider call
+ * @param waitsFor what the refund is waiting for (see {@link RefundSearchAttributes#WAITS_FOR}); null in a final state
+ * @param reason why the refund is waiting, in review or failed; null if there is no reason
+ * @param providerRefundId the provider's refund ID; null until it is known
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundView(

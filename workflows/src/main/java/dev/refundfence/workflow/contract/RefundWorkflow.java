@@ -9,31 +9,38 @@ import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workflow of one refund (docs/how-to/start-a-workflow.md). Start it on the task queue {@link TaskQueues#REFUNDS}, with the id
- * {@link WorkflowIds#forRefund}. Cancelling the workflow cancels the refund if it cannot have been paid. Terminating it does not.
+ * The workflow that processes one refund (docs/how-to/start-a-workflow.md). Start it on the task queue {@link TaskQueues#REFUNDS}, with the
+ * workflow ID from {@link WorkflowIds#forRefund}.
+ *
+ * <p>Cancelling the workflow cancels the refund, if it is certain that nothing was paid. Terminating the workflow does not stop the refund.
  */
 @WorkflowInterface
 public interface RefundWorkflow {
 
     /**
-     * Stores the request, processes the refund and returns how it ended. A repeated request for a closed refund returns its outcome. If the
-     * request is rejected, the run fails with an {@code ApplicationFailure} whose type is the error code, and whose message names the field
-     * and the fix.
+     * Stores the request, processes the refund and returns its final outcome. Repeating the request for a finished refund returns the
+     * stored outcome.
+     *
+     * <p>If the request is rejected without being stored, the run fails with an {@code ApplicationFailure}. The failure's type is the error
+     * code, and its message says which field is wrong and how to fix it.
      */
     @WorkflowMethod
     RefundResult run(RefundRequest request);
 
     /**
-     * Optional: send this as update-with-start to learn that the request is stored, without waiting for its outcome. Unlike a start, it
-     * also reaches the database if a run is open already, so it reports a key that was reused for another amount.
+     * Stores the request and returns without waiting for the refund's outcome. This update is optional, and is meant for update-with-start.
+     * Unlike a plain start, it checks the database even if a run is already open, so it detects a key that was reused with a different
+     * amount.
      *
-     * <p>Use a new update id each time. For a known id Temporal returns its recorded result.
+     * <p>Use a new update ID for each call. For a repeated ID, Temporal returns the recorded result.
      */
-    @UpdateMethod(name = "accept", description = "Stores the request, or returns what was stored before.")
+    @UpdateMethod(name = "accept", description = "Stores the request, or returns the state of the existing refund.")
     AcceptResult accept(RefundRequest request);
 
-    /** Makes a waiting run read its refund from the database again, because the refund has changed or its turn has come. */
-    @SignalMethod(name = "wake", description = "Reads the refund from the database again. Harmless at any time.")
+    /**
+     * Makes a waiting run read its refund from the database again. Sent when the refund has changed or has reached the front of its queue.
+     */
+    @SignalMethod(name = "wake", description = "Reads the refund from the database again. Safe to send at any time.")
     void wake();
 
     /** The refund's status as this run last read it. */
@@ -41,23 +48,23 @@ public interface RefundWorkflow {
     RefundView status();
 
     /**
-     * The result of the update {@code accept}.
+     * The result of the {@code accept} update.
      *
-     * @param answer {@code accepted}, {@code already_accepted}, {@code conflict} or {@code rejected}
-     * @param state the refund's state; null unless it is stored
-     * @param code the error code; null unless rejected or in conflict
-     * @param message null unless rejected or in conflict
-     * @param refundableMinor what was left of the payment, in minor units; null unless the code is {@code exceeds_refundable}
+     * @param status {@code accepted}, {@code already_accepted}, {@code conflict} or {@code rejected}
+     * @param state the refund's state; null if no refund is stored
+     * @param code the error code; null unless the status is {@code rejected} or {@code conflict}
+     * @param message what is wrong and how to fix it; null unless the status is {@code rejected} or {@code conflict}
+     * @param refundableMinor the payment's refundable balance in minor units; null unless the code is {@code exceeds_refundable}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record AcceptResult(
-            String answer,
+            String status,
             @Nullable String state,
             @Nullable String code,
             @Nullable String message,
             @Nullable Long refundableMinor) {
 
-        /** Stored by this request, or by an identical one at the same moment. */
+        /** The refund was stored by this request, or by an identical concurrent request. */
         public static final String ACCEPTED = "accepted";
 
         /** The same request was stored before. */
@@ -69,9 +76,9 @@ public interface RefundWorkflow {
         /** The request is rejected, and {@code code} says why. */
         public static final String REJECTED = "rejected";
 
-        /** This result as given to a concurrent, identical request: "accepted" becomes "already_accepted". */
+        /** Returns the result for an identical concurrent request, in which "accepted" becomes "already_accepted". */
         AcceptResult asRepeat() {
-            return answer.equals(ACCEPTED)
+            return status.equals(ACCEPTED)
                     ? new AcceptResult(ALREADY_ACCEPTED, state, code, message, refundableMinor)
                     : this;
         }

@@ -22,8 +22,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs refund requests for an installation that requires that, with the caller's secret: HMAC-SHA256 in hex (docs/reference/workflow.md).
- * The signed text is the request's whole JSON without its null fields. Immutable and thread-safe.
+ * Signs refund requests with the caller's secret, for installations that require signatures (docs/reference/workflow.md). The signature is
+ * the hex HMAC-SHA256 of the request's JSON, without null fields. Immutable and thread-safe.
  */
 public final class RequestSigner {
 
@@ -48,7 +48,7 @@ public final class RequestSigner {
         this.secret = SigningSecret.of(secret);
     }
 
-    /** Whether this secret made the request's signature. {@code request} has its reason, metadata and provider fields in plain text. */
+    /** Whether the request was signed with this secret. The reason, metadata and provider fields must already be decrypted. */
     public boolean hasSigned(RefundRequest request) {
         return MessageDigest.isEqual(
                 signatureOf(request).getBytes(StandardCharsets.UTF_8),
@@ -59,7 +59,10 @@ public final class RequestSigner {
         return hmac("refund", json(JSON.convertValue(request.withSignature(null), Map.class)));
     }
 
-    /** The request as it is to be sent: signed, and with reason, metadata and provider fields encrypted, so that Temporal's history does not show them. */
+    /**
+     * Returns a signed copy of the request. The reason, metadata and provider fields are encrypted, so that Temporal's history does not
+     * show them.
+     */
     public RefundRequest sign(RefundRequest request) {
         String signature = signatureOf(request);
         RefundRequest signed = request.withSignature(signature);
@@ -74,7 +77,7 @@ public final class RequestSigner {
                 : signed;
     }
 
-    /** The request with reason, metadata and provider fields in plain text; empty unless this secret encrypted them for this request. */
+    /** Decrypts the reason, metadata and provider fields. Returns empty unless they were encrypted with this secret for this request. */
     public Optional<RefundRequest> decrypt(RefundRequest request) {
         String json = decrypt(String.valueOf(request.encryptedText()), String.valueOf(request.signature()))
                 .orElse("null");
@@ -86,22 +89,22 @@ public final class RequestSigner {
         }
     }
 
-    /** Empty if the text is damaged, or was not encrypted with this secret for the request with that signature. */
+    /** Returns empty if the ciphertext is corrupt, or was encrypted with a different secret or for a different signature. */
     private Optional<String> decrypt(String encrypted, String signature) {
         try {
-            byte[] both = Base64.getDecoder().decode(encrypted);
-            if (both.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
+            byte[] nonceAndCiphertext = Base64.getDecoder().decode(encrypted);
+            if (nonceAndCiphertext.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
                 return Optional.empty();
             }
-            byte[] text =
-                    cipher(Cipher.DECRYPT_MODE, signature, both).doFinal(both, NONCE_BYTES, both.length - NONCE_BYTES);
+            byte[] text = cipher(Cipher.DECRYPT_MODE, signature, nonceAndCiphertext)
+                    .doFinal(nonceAndCiphertext, NONCE_BYTES, nonceAndCiphertext.length - NONCE_BYTES);
             return Optional.of(new String(text, StandardCharsets.UTF_8));
         } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
             return Optional.empty();
         }
     }
 
-    /** Encrypts a text for the request with that signature: AES-256-GCM, written as base64 of nonce and ciphertext. */
+    /** Encrypts text for the request that has this signature, using AES-256-GCM. Returns the nonce and the ciphertext in base64. */
     private String encrypt(String text, String signature) {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
@@ -114,7 +117,7 @@ public final class RequestSigner {
                             .put(ciphertext)
                             .array());
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has AES-GCM", missing);
+            throw new IllegalStateException("this JDK does not support AES-GCM", missing);
         }
     }
 
@@ -136,8 +139,8 @@ public final class RequestSigner {
         }
     }
 
-    // Joining with line feeds is unambiguous, because the JSON contains none. The fixed first line
-    // keeps this signature from being valid for an HTTP request, which uses the same secret.
+    // Joining with line feeds is unambiguous, because the JSON contains no line feeds. HTTP requests are signed with
+    // the same secret, so the fixed first line keeps this signature from being valid for an HTTP request.
     private String hmac(String... fields) {
         String text = "refund-fence request v1\n" + String.join("\n", fields);
         return HexFormat.of().formatHex(secret.sign(text));

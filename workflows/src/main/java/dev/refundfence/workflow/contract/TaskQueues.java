@@ -1,9 +1,9 @@
 package dev.refundfence.workflow.contract;
 
-/** The name of the task queue that the refund workers serve. */
+/** The task queue that the refund workers poll. */
 public final class TaskQueues {
 
-    /** The one Temporal task queue of all refund workflows and activities. */
+    /** The Temporal task queue for all refund workflows and activities. */
     public static final String REFUNDS = "refunds";
 
     private TaskQueues() {}

@@ -34,14 +34,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RefundClient} that requests a refund by starting its workflow, with the update {@code accept}. Registration, status, outcomes and
- * cancellation use the HTTP API, and start no workflow.
+ * A {@link RefundClient} that requests a refund by starting its workflow with the {@code accept} update. Registration, status, outcomes and
+ * cancellation use the HTTP API.
  *
- * <p>A request is retried while Temporal is unavailable or busy. It throws {@link NoResponseException} after its timeout, or at once if
- * Temporal rejects the call (unknown namespace, no permission). Every request reaches the database, so if a restore has lost a refund,
- * repeating its request stores it again.
+ * <p>A request is retried while Temporal is unavailable or busy. The client throws {@link NoResponseException} after its timeout, or
+ * immediately if Temporal rejects the call (unknown namespace, no permission). Every request reaches the database, so repeating a request
+ * stores a refund again if a database restore lost it.
  *
- * <p>Thread-safe. Uses the given client's connection and interceptors, but not its data converter, whose codec the refund workers lack.
+ * <p>Thread-safe. Uses the connection and interceptors of the given Temporal client. It does not use that client's data converter, because
+ * the refund workers do not have your payload codec.
  */
 public final class TemporalRefundClient implements RefundClient {
 
@@ -62,11 +63,11 @@ public final class TemporalRefundClient implements RefundClient {
     /**
      * Creates a client that signs every request.
      *
-     * @param temporal a client of the refund workers' namespace
+     * @param temporal a Temporal client for the namespace of the refund workers
      * @param address the HTTP address of Refund Fence, such as {@code https://refunds.example}
      * @param caller the caller's name in Refund Fence's settings
      * @param secret one of {@code refunds.callers.<caller>.secrets}; it is never sent
-     * @param timeout for one call, retries included
+     * @param timeout the time limit for one call, including retries
      * @throws IllegalArgumentException if the address or the caller's name is malformed, or the secret has fewer than 32 bytes
      */
     public TemporalRefundClient(
@@ -87,10 +88,10 @@ public final class TemporalRefundClient implements RefundClient {
     }
 
     /**
-     * Asks Temporal whether Refund Fence has run in this client's namespace, so that an application can report a wrong one at startup. Takes
-     * up to ten seconds, and starts no workflow.
+     * Checks whether Refund Fence has run in this client's namespace, so that an application can report a wrong namespace at startup. Takes
+     * up to ten seconds, and does not start a workflow.
      *
-     * @return the problem and its fix; empty if there is none, or if Temporal is unreachable or does not allow the query
+     * @return a description of the problem and its fix; empty if there is no problem, or if Temporal is unreachable or denies the query
      */
     public Optional<String> checkNamespace() {
         return problems.checkNamespace();
@@ -105,11 +106,11 @@ public final class TemporalRefundClient implements RefundClient {
             throw new CredentialsRejectedException(caller.value(), code);
         }
         if (code.equals(RejectionCode.OPERATION_KEY_CANCELLED.word())) {
-            // Any user of the namespace can forge a result. After this one the caller may pay in another way, so
-            // confirm it.
+            // Any user of the namespace can forge a workflow result. After this code, the caller may refund the
+            // customer another way, so confirm the result over HTTP.
             return http.request(refund);
         }
-        return switch (result.answer()) {
+        return switch (result.status()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
             case AcceptResult.CONFLICT, AcceptResult.REJECTED ->
@@ -121,7 +122,8 @@ public final class TemporalRefundClient implements RefundClient {
                                 : new Money(refundableMinor, refund.amount().currency()));
             default ->
                 throw new NoResponseException(
-                        "the workers returned " + result.answer() + ", which this client is too old to know", null);
+                        "the workers returned " + result.status() + ", which this client version does not support",
+                        null);
         };
     }
 
@@ -167,7 +169,7 @@ public final class TemporalRefundClient implements RefundClient {
                 payment.earlierRefunds());
     }
 
-    // Temporal allows ten updates at a time for one run, so identical requests that overlap share one update.
+    // Temporal allows only ten concurrent updates per run, so identical concurrent requests share one update.
     private AcceptResult acceptOrJoinIdentical(ValidRefundRequest request) {
         RefundRequest signed = signer.sign(RefundRequestValidator.toWireForm(request));
         // The signature covers every field, so only identical requests have the same one.

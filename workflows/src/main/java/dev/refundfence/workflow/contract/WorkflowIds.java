@@ -5,7 +5,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import java.util.Optional;
 
-/** Converts between refund keys and workflow ids. */
+/** Converts between refund keys and workflow IDs. */
 public final class WorkflowIds {
 
     private static final String REFUND_PREFIX = "refund/";
@@ -13,23 +13,28 @@ public final class WorkflowIds {
     private WorkflowIds() {}
 
     /**
-     * A refund's workflow id, such as {@code refund/shop/RMA-5}: the caller and the operation key, neither of which can hold a slash.
+     * Returns a refund's workflow ID, such as {@code refund/shop/RMA-5}. It consists of the caller and the operation key, neither of which
+     * can contain a slash.
      *
-     * <p>Temporal on MySQL may take two ids that differ only in case for one. The refunds {@code aB1} and {@code Ab1} then take turns at
-     * that id, because the dispatcher replaces a run that does not claim the due refund. So updates and results name their refund.
+     * <p>Temporal on MySQL may treat two IDs that differ only in case as the same ID. The refunds {@code aB1} and {@code Ab1} then take
+     * turns using that ID, because the dispatcher replaces a run that does not claim the refund that is due. For this reason, updates and
+     * results include the operation key.
      *
-     * <p>A start of {@code aB1} can also join the open run of {@code Ab1} and return its result, so check the result's operation key.
+     * <p>Starting {@code aB1} can also join the open run of {@code Ab1} and return the result of {@code Ab1}. Always check the result's
+     * operation key.
      */
     public static String forRefund(RefundKey key) {
         return REFUND_PREFIX + key.caller() + "/" + key.operationKey();
     }
 
-    /** As {@link #forRefund(RefundKey)}. Throws {@link IllegalArgumentException} if the caller's name or the operation key is malformed. */
+    /**
+     * Like {@link #forRefund(RefundKey)}. Throws {@link IllegalArgumentException} if the caller's name or the operation key is malformed.
+     */
     public static String forRefund(String caller, String operationKey) {
         return forRefund(new RefundKey(new Caller(caller), new OperationKey(operationKey)));
     }
 
-    /** The refund of a workflow id; empty for any other id. */
+    /** Returns the refund key in a workflow ID, or empty if the ID does not belong to a refund workflow. */
     public static Optional<RefundKey> keyOf(String workflowId) {
         String[] parts = workflowId.split("/", -1);
         return parts.length == 3

@@ -1,4 +1,4 @@
-/** The Temporal client for callers, and the interfaces, names and records that cross Temporal. */
+/** The public contract of the refund workflow: its interfaces, names and payloads, and the Temporal client for callers. */
 @NullMarked
 package dev.refundfence.workflow.contract;
 

@@ -37,7 +37,7 @@ class RefundRequestValidatorTest {
 
     @ParameterizedTest
     @MethodSource("invalidRequests")
-    void error_names_the_field_but_not_its_value(String field, RefundRequest request) {
+    void error_includes_field_name_but_not_value(String field, RefundRequest request) {
         var error = (RefundRequestValidator.Rejected) RefundRequestValidator.parse(request);
 
         assertThat(error.message()).startsWith(field).doesNotContain("Miller");

@@ -37,7 +37,7 @@ class RequestSignerTest {
             null,
             null);
 
-    /** Python's hmac and json have computed these from all the fields, as docs/reference/workflow.md describes. */
+    /** The expected values were computed with Python's hmac and json modules, as described in docs/reference/workflow.md. */
     @Test
     void signatures_match_another_implementation() {
         assertThat(SIGNER.sign(MINIMAL).signature())
@@ -47,7 +47,7 @@ class RequestSignerTest {
     }
 
     @Test
-    void detects_changes_and_other_secrets() {
+    void detects_modified_request_and_wrong_secret() {
         RefundRequest signed = SIGNER.sign(MINIMAL);
 
         assertThat(SIGNER.hasSigned(signed)).isTrue();
@@ -65,13 +65,13 @@ class RequestSignerTest {
     }
 
     @Test
-    void encrypted_text_cannot_be_removed() {
+    void removing_encrypted_text_invalidates_signature() {
         assertThat(SIGNER.hasSigned(SIGNER.sign(WITH_EVERY_FIELD).withText(null, null, null, null)))
                 .isFalse();
     }
 
     @Test
-    void decrypts_only_its_own_undamaged_text() {
+    void decryption_fails_for_wrong_secret_or_corrupt_text() {
         RefundRequest sent = SIGNER.sign(WITH_EVERY_FIELD);
 
         assertThat(new RequestSigner("t".repeat(32)).decrypt(sent)).isEmpty();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class WorkflowIdsTest {
 
     @Test
-    void an_id_has_the_key_as_it_is() {
+    void workflow_id_contains_unmodified_operation_key() {
         var key = new RefundKey(new Caller("shop"), new OperationKey("RMA-5"));
 
         assertThat(WorkflowIds.forRefund(key)).isEqualTo("refund/shop/RMA-5");
@@ -19,7 +19,7 @@ class WorkflowIdsTest {
     }
 
     @Test
-    void the_longest_id_fits_temporals_column() {
+    void longest_workflow_id_fits_temporal_limit() {
         var key = new RefundKey(new Caller("s".repeat(64)), new OperationKey("K".repeat(128)));
 
         assertThat(WorkflowIds.forRefund(key)).hasSizeLessThanOrEqualTo(255);

@@ -1,2 +1,2 @@
-/** Tests of the requests and ids that callers use. */
+/** Tests of the requests and workflow IDs that callers use. */
 package dev.refundfence.workflow.contract;

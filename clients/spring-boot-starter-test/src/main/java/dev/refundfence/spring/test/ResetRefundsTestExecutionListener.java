@@ -12,9 +12,9 @@ import org.springframework.test.context.support.AbstractTestExecutionListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Resets the fake and empties the outbox around each test method, because Spring reuses one application context for many tests. The two
- * belong together: a row that is marked as delivered would never reach a fake that has forgotten it. A context without a
- * {@link FakeRefundClient} bean is left alone.
+ * Resets the fake and empties the outbox around each test method, because Spring reuses one application context for many tests. Both must
+ * be cleared together, or a row that is marked as delivered would never be sent to the reset fake. Does nothing in a context without a
+ * {@link FakeRefundClient} bean.
  */
 final class ResetRefundsTestExecutionListener extends AbstractTestExecutionListener {
 
@@ -32,7 +32,7 @@ final class ResetRefundsTestExecutionListener extends AbstractTestExecutionListe
         reset(test);
     }
 
-    /** Otherwise an application that later starts on this database would send the last test's requests to a real Refund Fence. */
+    /** Cleans up, so that an application that later starts on this database does not send test requests to a real Refund Fence. */
     @Override
     public void afterTestMethod(TestContext test) {
         reset(test);
@@ -52,7 +52,7 @@ final class ResetRefundsTestExecutionListener extends AbstractTestExecutionListe
         fakes.forEach(FakeRefundClient::reset);
     }
 
-    /** This also deletes the cursor in the feed of outcomes, which is a row. The transaction is for pools without auto-commit. */
+    /** Deletes all rows, including the row with the outcome feed's cursor. The transaction is needed for pools without auto-commit. */
     private static void emptyOutbox(DataSource database) {
         new TransactionTemplate(new DataSourceTransactionManager(database))
                 .executeWithoutResult(status -> new JdbcTemplate(database).update("DELETE FROM refund_outbox"));

@@ -30,13 +30,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory Refund Fence for tests. It treats repeated requests, reused keys and refundable amounts as the real service does, and passes
- * the same test suite as the real clients. It has no approvals, daily limits or duplicate rule, accepts any provider and seller, and
- * does not verify the refunds that a registration lists as made by other systems ("earlier refunds"). It takes provider fields of any name,
- * and like an account without {@code send-metadata} it does not compare metadata.
+ * An in-memory Refund Fence for tests. It handles repeated requests, reused keys and refundable balances like the real service, and passes
+ * the same test suite as the real clients.
  *
- * <p>An accepted refund succeeds at once, unless the test has chosen another outcome for its key or has paused sending to the fake
- * provider. A method that does not fit the refund's state throws {@link IllegalStateException}. Thread-safe.
+ * <p>The fake has no approvals, daily limits or duplicate detection. It accepts any provider, seller and provider field. It does not verify
+ * earlier refunds, and does not compare the metadata of repeated requests.
+ *
+ * <p>An accepted refund succeeds immediately, unless the test has chosen another outcome for its key or has paused sends. A method throws
+ * {@link IllegalStateException} if the refund's state does not allow it. Thread-safe.
  */
 public final class FakeRefundClient implements RefundClient {
 
@@ -66,8 +67,7 @@ public final class FakeRefundClient implements RefundClient {
     private boolean losesNextResponse;
 
     /**
-     * Makes this fake like a new one: it forgets its payments, refunds, planned outcomes and faults. An earlier cursor of
-     * {@link #outcomes} then gives a gap.
+     * Clears all payments, refunds, planned outcomes and injected faults. Afterward, {@link #outcomes} reports a gap for any older cursor.
      */
     public synchronized void reset() {
         payments.clear();
@@ -95,57 +95,52 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /**
-     * While the provider is down, a payment cannot be registered if it has no amount or lists refunds made by other systems, and a request
-     * for all that is left is deferred.
+     * Simulates a provider outage. During the outage, a payment cannot be registered if it has no amount or has earlier refunds. A request
+     * for the whole remaining balance is deferred.
      */
     public synchronized void setProviderDown(boolean isDown) {
         providerDown = isDown;
     }
 
-    /**
-     * Makes the refund with this key fail with {@code code}: when it is sent to the fake provider, or at once if it is in manual review.
-     */
+    /** Makes the refund with this key fail with {@code code} when it is sent. A refund in manual review fails immediately. */
     public synchronized void fail(String key, String code) {
         planOrApplyOutcome(key, new Outcome(State.FAILED, code));
     }
 
-    /**
-     * Makes the refund with this key go to manual review when it is sent to the fake provider. It stays there until {@link #succeed} or
-     * {@link #fail}.
-     */
+    /** Moves the refund with this key to manual review when it is sent. It stays there until you call {@link #succeed} or {@link #fail}. */
     public synchronized void sendToReview(String key) {
         planOrApplyOutcome(key, new Outcome(State.MANUAL_REVIEW, null));
     }
 
-    /** Makes the refund with this key succeed: when it is sent to the fake provider, or at once if it is in manual review. */
+    /** Makes the refund with this key succeed when it is sent. A refund in manual review succeeds immediately. */
     public synchronized void succeed(String key) {
         planOrApplyOutcome(key, SUCCESS);
     }
 
-    /** The bank returns this succeeded refund, and its amount can be refunded again. */
+    /** Simulates the bank returning a succeeded refund. Its amount becomes refundable again. */
     public synchronized void returnRefund(String key) {
         setOutcome(requireState(key, State.SUCCEEDED), new Outcome(State.RETURNED, null));
     }
 
-    /** Imitates operators who pay this refund by a bank transfer. It must be failed, returned or in review. */
+    /** Simulates a manual payout by operators, such as a bank transfer. The refund must be failed, returned or in review. */
     public synchronized void payAnotherWay(String key) {
         setOutcome(
                 requireState(key, State.FAILED, State.RETURNED, State.MANUAL_REVIEW),
                 new Outcome(State.PAID_ANOTHER_WAY, "manual_payout"));
     }
 
-    /** The customer disputes this payment, so that its refunds stay {@code READY} until the dispute ends. */
+    /** Simulates a dispute of this payment. Its refunds stay {@code READY} until the dispute ends. */
     public synchronized void dispute(String paymentId) {
         disputedPaymentIds.add(paymentId);
     }
 
-    /** The merchant wins this payment's dispute, and its held refunds are sent. */
+    /** Simulates the merchant winning this payment's dispute. The refunds that were on hold are sent. */
     public synchronized void winDispute(String paymentId) {
         disputedPaymentIds.remove(paymentId);
         List.copyOf(refunds.values()).forEach(this::sendIfReady);
     }
 
-    /** The merchant loses this whole payment in its dispute, and its held refunds end as {@code PAID_ANOTHER_WAY}. */
+    /** Simulates the merchant losing the whole payment in a dispute. The refunds that were on hold become {@code PAID_ANOTHER_WAY}. */
     public synchronized void loseDispute(String paymentId) {
         disputedPaymentIds.remove(paymentId);
         payments.computeIfPresent(
@@ -165,7 +160,7 @@ public final class FakeRefundClient implements RefundClient {
         List.copyOf(refunds.values()).forEach(this::sendIfReady);
     }
 
-    /** The next call takes effect, and then throws {@link NoResponseException}. */
+    /** Simulates a lost response: the next call takes effect, and then throws {@link NoResponseException}. */
     public synchronized void loseNextResponse() {
         losesNextResponse = true;
     }
@@ -181,8 +176,8 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /**
-     * The requests of the refunds that have succeeded and were not returned, oldest first. Earlier refunds of other
-     * systems are left out.
+     * Returns the requests of the refunds that succeeded and were not returned, oldest first. Earlier refunds by other systems are
+     * excluded.
      */
     public synchronized List<NewRefund> paidRefunds() {
         return refunds.values().stream()
@@ -206,12 +201,12 @@ public final class FakeRefundClient implements RefundClient {
                     ? acceptUnlessKeyIsUsed(withPaymentId(request, storedId(request.paymentId())))
                     : registerAndAccept(request.payment(), request);
             return keysCancelledInAdvance.contains(request.key()) && !refunds.containsKey(request.key())
-                    ? Acceptance.fromErrorCode("operation_key_cancelled", "operation_key: it was cancelled")
+                    ? Acceptance.fromErrorCode("operation_key_cancelled", "operation_key: this key was cancelled")
                     : result;
         });
     }
 
-    /** Never waits, because the fake provider answers at once or not at all. */
+    /** Never waits, because the fake provider responds either immediately or not at all. */
     @Override
     public synchronized RefundOutcome requestAndWait(NewRefund request, Duration atMost) {
         Acceptance acceptance = request(request);
@@ -224,7 +219,7 @@ public final class FakeRefundClient implements RefundClient {
         return callWithInjectedFaults(() -> Optional.ofNullable(refunds.get(valid)));
     }
 
-    /** Lists an outcome at once, where the real service waits a minute. The cursor of another fake gives a gap. */
+    /** Lists outcomes immediately, unlike the real service, which waits a minute. Reports a gap for a cursor from another fake. */
     @Override
     public OutcomePage outcomes(@Nullable String cursor) {
         return callWithInjectedFaults(() -> {
@@ -241,7 +236,7 @@ public final class FakeRefundClient implements RefundClient {
         });
     }
 
-    /** For a key whose request was rejected, this also imitates an operator who dismisses that request. */
+    /** Cancels the refund. If the key's request was rejected, this also simulates an operator dismissing that request. */
     @Override
     public Cancellation cancel(String key) {
         String valid = new OperationKey(key).value();
@@ -264,12 +259,12 @@ public final class FakeRefundClient implements RefundClient {
             throw new NoResponseException("the fake service is down", null);
         }
         if (rejectsCredentials) {
-            throw new CredentialsRejectedException("fake", "the test says so");
+            throw new CredentialsRejectedException("fake", "simulated by the test");
         }
         T result = work.get();
         if (losesNextResponse) {
             losesNextResponse = false;
-            throw new NoResponseException("the fake service has lost its response", null);
+            throw new NoResponseException("simulated a lost response", null);
         }
         return result;
     }
@@ -278,7 +273,7 @@ public final class FakeRefundClient implements RefundClient {
         return storedIdsBySecondId.getOrDefault(paymentId, paymentId);
     }
 
-    /** A payment that is stored under the provider's id gets the caller's id as its second id. */
+    /** Registers a payment. If it is already stored under the provider's ID, the caller's ID becomes an alias. */
     private Registration storeUnderEitherId(NewPayment payment) {
         String id = storedId(payment.paymentId());
         String providersId = payment.providerPaymentId();
@@ -298,7 +293,8 @@ public final class FakeRefundClient implements RefundClient {
                 ? registeredIdOf(payment) != null
                 : !stored.registered().isSameAtProviderAs(payment)) {
             return new Registration.Rejected(
-                    "payment_conflict", "payment_id names another payment, or this payment has another id");
+                    "payment_conflict",
+                    "payment_id is already used for a different payment, or this payment has a different ID");
         }
         if (providerDown
                 && (payment.captured() == null || !payment.earlierRefunds().isEmpty())) {
@@ -308,7 +304,8 @@ public final class FakeRefundClient implements RefundClient {
                 payment.captured() == null ? capturedAtProvider.get(payment.providerPaymentId()) : payment.captured();
         if (given == null) {
             return new Registration.Rejected(
-                    "payment_unknown", "provider_payment_id: the test has not called setCapturedTotal for it");
+                    "payment_unknown",
+                    "provider_payment_id: unknown to the fake provider; call setCapturedTotal first");
         }
         Money captured = stored == null ? given : larger(stored.captured(), given);
         List<Refund> keyed = payment.earlierRefunds().stream()
@@ -322,7 +319,8 @@ public final class FakeRefundClient implements RefundClient {
                         .sum());
         if (refundedElsewhereMinor > captured.minor() || keyed.stream().anyMatch(this::hasConflictingKey)) {
             return new Registration.Rejected(
-                    "history_invalid", "earlier_refunds: they exceed what was captured, or a key names another refund");
+                    "history_invalid",
+                    "earlier_refunds: the total exceeds the captured amount, or a key belongs to a different refund");
         }
         var registered = new NewPayment(
                 id,
@@ -358,9 +356,9 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /**
-     * Registers the payment that the request carries, and accepts the refund. If the provider's payment is already registered under a
-     * different payment id, the registered id is used, provided that either of these two ids equals {@code providerPaymentId}. Otherwise
-     * the request is rejected as {@code payment_conflict}.
+     * Registers the payment that the request includes, and accepts the refund. The provider's payment may already be registered under a
+     * different payment ID. That ID is then used if either of the two IDs equals {@code providerPaymentId}. Otherwise the request is
+     * rejected as {@code payment_conflict}.
      */
     private Acceptance registerAndAccept(NewPayment payment, NewRefund request) {
         String registeredId = registeredIdOf(payment);
@@ -371,7 +369,7 @@ public final class FakeRefundClient implements RefundClient {
         if (!isRepeat(request, id) && listsItselfWithoutProof(payment, request)) {
             return Acceptance.fromErrorCode(
                     "history_invalid",
-                    "payment: earlier_refunds has this request's own key; leave the entry out, or give its provider_refund_id");
+                    "payment: earlier_refunds contains this request's own key; remove the entry, or set its provider_refund_id");
         }
         boolean hasOwnId = !payment.paymentId().equals(payment.providerPaymentId());
         Registration registration = hasOwnId ? storeUnderEitherId(payment) : storePayment(id, payment);
@@ -383,7 +381,7 @@ public final class FakeRefundClient implements RefundClient {
                 && payment.seller() != null
                 && !payment.seller().equals(stored.registered().seller())) {
             return Acceptance.fromErrorCode(
-                    "operation_key_conflict", "this key's refund is of another seller's payment");
+                    "operation_key_conflict", "this key was already used for a different seller's payment");
         }
         return acceptUnlessKeyIsUsed(withPaymentId(request, id));
     }
@@ -402,7 +400,10 @@ public final class FakeRefundClient implements RefundClient {
                 request.providerFields());
     }
 
-    /** The fake provider cannot be asked for its refunds, as Adyen cannot. */
+    /**
+     * Whether the request lists its own key as an earlier refund that cannot be verified. Like Adyen, the fake provider cannot list
+     * refunds.
+     */
     private static boolean listsItselfWithoutProof(NewPayment payment, NewRefund request) {
         return payment.earlierRefunds().stream()
                 .anyMatch(earlier -> request.key().equals(earlier.operationKey())
@@ -429,10 +430,10 @@ public final class FakeRefundClient implements RefundClient {
         }
         return isRepeat(request, request.paymentId())
                 ? storedRejections.getOrDefault(request.key(), new Acceptance.AlreadyAccepted())
-                : new Acceptance.Conflict(
-                        "the key already names a refund of " + stored.request().amount() + " for payment "
-                                + stored.request().paymentId() + ", in the state " + stored.state()
-                                + ". A new key would request a second refund");
+                : new Acceptance.Conflict("the key was already used for a refund of "
+                        + stored.request().amount() + " for payment "
+                        + stored.request().paymentId() + ", in the state " + stored.state()
+                        + ". A new key would request a second refund");
     }
 
     private Acceptance acceptOrRejectNew(NewRefund request) {
@@ -467,13 +468,13 @@ public final class FakeRefundClient implements RefundClient {
             return Acceptance.fromErrorCode("provider_unavailable", "the fake provider is down");
         }
         if (request.all() && hasOpenRefund(request.paymentId())) {
-            return Acceptance.fromErrorCode("balance_reserved", "all: another refund of the payment is open");
+            return Acceptance.fromErrorCode("balance_reserved", "all: another refund of the payment is not finished");
         }
         if (left == 0 || request.amount().minor() > left) {
             return storeRejection(
                     withAmount(request, captured.minor()),
                     "exceeds_refundable",
-                    "amount_minor: only " + new Money(left, captured.currency()) + " was left of the payment",
+                    "amount_minor: only " + new Money(left, captured.currency()) + " of the payment is refundable",
                     new Money(left, captured.currency()));
         }
         Refund ready = new Refund(withAmount(request, left), State.READY, null, null, null, null);
@@ -482,7 +483,9 @@ public final class FakeRefundClient implements RefundClient {
         return new Acceptance.Accepted();
     }
 
-    /** The request as it is stored: with a stated amount, and without a seen balance. Remembers a request for all that is left. */
+    /**
+     * Returns the request as it is stored, with a specific amount and no seen balance. Remembers if it was for the whole remaining balance.
+     */
     private NewRefund withAmount(NewRefund request, long minorOfAll) {
         Money amount = request.amount();
         if (request.all()) {
@@ -569,7 +572,7 @@ public final class FakeRefundClient implements RefundClient {
         return refund;
     }
 
-    /** The id under which the provider's payment is registered; null if it is not. */
+    /** Returns the ID under which the provider's payment is registered, or null if it is not registered. */
     private @Nullable String registeredIdOf(NewPayment payment) {
         return payments.values().stream()
                 .map(Payment::registered)

@@ -8,44 +8,44 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names and amounts: what is well-formed, what is rejected, and what makes two of them the same. */
-class VocabularyTest {
+/** Tests the validation and formatting of operation keys, caller names and amounts. */
+class KeysAndAmountsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "Z", "0", "order:77_refund.1@shop-A", "-", "..."})
-    void an_operation_key_of_the_allowed_characters_is_taken(String text) {
+    void accepts_operation_key_with_allowed_characters(String text) {
         assertThat(new OperationKey(text)).hasToString(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "a b", "a/b", "a\n", "\n", "é", "a\0", "a+b", "a,b", ".", ".."})
-    void an_operation_key_of_other_characters_is_rejected(String text) {
+    void rejects_operation_key_with_invalid_characters(String text) {
         assertThatThrownBy(() -> new OperationKey(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("operation key must be");
     }
 
     @Test
-    void an_operation_key_has_at_most_128_characters() {
+    void operation_key_has_at_most_128_characters() {
         assertThat(OperationKey.isValid("k".repeat(128))).isTrue();
         assertThat(OperationKey.isValid("k".repeat(129))).isFalse();
     }
 
     @Test
-    void upper_and_lower_case_are_two_keys() {
+    void operation_keys_are_case_sensitive() {
         assertThat(new OperationKey("A")).isNotEqualTo(new OperationKey("a"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "Shop", "shop_1", "shop.1", "shop/1", "shop\n"})
-    void a_caller_of_other_characters_is_rejected(String text) {
+    void rejects_caller_name_with_invalid_characters(String text) {
         assertThatThrownBy(() -> new Caller(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("caller must match");
     }
 
     @Test
-    void a_caller_has_at_most_64_characters() {
+    void caller_name_has_at_most_64_characters() {
         assertThat(new Caller("s".repeat(64)).value()).hasSize(64);
         assertThat(Caller.isValid("s".repeat(65))).isFalse();
     }
@@ -58,13 +58,13 @@ class VocabularyTest {
         "-5, EUR, -0.05 EUR",
         "0, EUR, 0.00 EUR"
     })
-    void an_amount_reads_as_people_write_it(long minor, String currency, String words) {
-        assertThat(new Money(minor, currency)).hasToString(words);
+    void formats_amount_in_major_units(long minor, String currency, String expected) {
+        assertThat(new Money(minor, currency)).hasToString(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "twd", "TW", "TWDX", "ABC", "T D"})
-    void a_currency_that_iso_4217_does_not_know_is_rejected(String currency) {
+    void rejects_unknown_currency_code(String currency) {
         assertThatThrownBy(() -> new Money(1, currency))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("currency");
@@ -84,7 +84,7 @@ class VocabularyTest {
             0.00     | EUR |
             -15      | EUR |
             """)
-    void a_typed_amount_is_read_only_if_it_has_one_meaning(String typed, String currency, Long minor) {
+    void parses_only_unambiguous_amounts(String typed, String currency, Long minor) {
         if (minor == null) {
             assertThatThrownBy(() -> Money.parseMajorUnits(typed, currency)).hasMessageContaining("look like 1500");
         } else {
