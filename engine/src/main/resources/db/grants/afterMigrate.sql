@@ -1,7 +1,7 @@
--- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
--- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
--- UPDATE names columns where the others say whose money goes where: what was requested or proposed never changes.
--- A table that is written with ON DUPLICATE KEY UPDATE names no columns: MariaDB demands UPDATE on every inserted column for it.
+-- The privileges of the application's database user. This file runs after every migration, and is idempotent.
+-- MySQL can grant privileges but cannot deny them, so every table is listed. Append-only tables get neither UPDATE nor DELETE.
+-- UPDATE is limited to specific columns where the other columns record what was requested or proposed, which must never change.
+-- Tables written with ON DUPLICATE KEY UPDATE have no column list, because MariaDB requires UPDATE on every inserted column.
 GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, seller, currency, captured_minor, id_corrected_at,
     second_id, id_from_file, amount_from_file, provider_limit_minor, unrefundable_minor,
     reserved_minor, refunded_minor, external_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, plain) ON `${schema}`.payments TO ${accounts};
@@ -50,7 +50,7 @@ GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_rate_limits TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.operator_actions TO ${accounts};
 
--- The only way to change text that may be personal is to erase it (db/procedures).
+-- Text that may contain personal data cannot be updated. It can only be erased, through these procedures (db/procedures).
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_refund_jobs TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_provider_observations TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_review_resolutions TO ${accounts};

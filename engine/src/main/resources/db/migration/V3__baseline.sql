@@ -2,32 +2,32 @@
 -- Edit this file until 0.3.0 is released. After that, change a table in a new migration (CONTRIBUTING.md).
 -- The numbering starts at 3, so that this schema can never be mistaken for one of the unsupported schemas 1 and 2.
 --
--- Text is compared byte for byte (utf8mb4_bin), so A and a are two keys.
+-- Text is compared byte for byte (utf8mb4_bin), so A and a are different keys.
 -- Times are UTC and come from the database's own clock. Amounts are integer minor units, such as cents.
--- There are no foreign keys, because their shared locks deadlock concurrent refunds of one payment (docs/reference/sql.md).
+-- There are no foreign keys, because their shared locks would deadlock concurrent refunds of one payment.
 -- ./refunds verify checks the references instead.
 -- The application's user cannot update or delete the rows of an append-only table (db/grants/afterMigrate.sql).
--- A table with content_since has text that may be personal. The column says when that text was stored, and is null once a
--- procedure in db/procedures has erased the text (docs/how-to/retention.md).
+-- A table with a content_since column holds text that may contain personal data. The column says when that text was stored, and
+-- becomes null when a procedure in db/procedures erases the text (docs/how-to/retention.md).
 -- jOOQ generates its classes from this file, and skips the parts that are marked "jooq ignore".
 
 
 -- Refunds and their fence -------------------------------------------------------------------------------------------
 
 -- One refund, identified by its caller and its operation key.
--- Each claim raises attempt, and every later write has state, attempt and claim_id in its WHERE clause. That is the fence.
+-- Each claim increments attempt, and every later write has state, attempt and claim_id in its WHERE clause. That is the fence.
 CREATE TABLE refund_jobs (
     id                 BIGINT       NOT NULL AUTO_INCREMENT,
 
-    -- The refund request. Only an erasure changes it, by removing reason, metadata and provider_fields.
-    -- request_hash tells a repeated request from a different one under the same key.
+    -- The refund request. Only an erasure changes it, by removing reason, metadata and provider_fields. request_hash distinguishes a
+    -- retry from a different request under the same key.
     caller             VARCHAR(64)  NOT NULL,
     operation_key      VARCHAR(128) NOT NULL,
     request_hash       CHAR(64)     NOT NULL,
     payment_id         VARCHAR(128) NOT NULL,
     provider           VARCHAR(32)  NOT NULL,
     provider_account   VARCHAR(128) NOT NULL,
-    -- The idempotency key that the provider sees. It is replaced only if it would just get the same decline again (KeyRenewal).
+    -- The idempotency key sent to the provider. It is replaced only if reusing it would replay the same decline (KeyRenewal).
     provider_key       VARCHAR(64)  NOT NULL,
     amount_minor       BIGINT       NOT NULL,
     currency           CHAR(3)      NOT NULL,
@@ -35,7 +35,7 @@ CREATE TABLE refund_jobs (
     metadata           JSON         NULL,
     -- Extra fields for the provider, such as reverse_transfer.
     provider_fields    JSON         NULL,
-    -- Whether the account was set to send metadata to its provider when the refund was accepted.
+    -- Whether the account was configured to send metadata to its provider when the refund was accepted.
     sends_metadata     BOOLEAN      NOT NULL DEFAULT FALSE,
     -- A hash of the metadata and fields that go to the provider, for comparing a repeated request even after an erasure
     -- (SentFields). Empty if there are none. Null for a refund that another system made, whose fields are not compared.
@@ -43,13 +43,13 @@ CREATE TABLE refund_jobs (
     approval_required  BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The operator who requested the refund; null if its caller did.
     requested_by       VARCHAR(128) NULL,
-    -- The request named its payment by the provider's id, so the refund must not move to another payment if that id is corrected.
+    -- True if the request identified its payment by provider ID. Correcting that ID must not move the refund to another payment.
     named_by_provider_payment_id BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The request was marked as one of many that can wait, so single refunds are sent first.
+    -- True for a low-priority request that is one of many. Single refunds are sent first.
     bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The batch that requested the refund; null for a single refund. To the core it is only a requester's id and a label.
+    -- The batch that requested the refund; null for a single refund. The rules use it only to identify the requester.
     batch_id           BIGINT       NULL,
-    -- The digest of what is sent (Holds), if the refund came with its approval. Later approvals are in review_resolutions.
+    -- For a refund approved together with its request, a hash of what will be sent (Holds). Later approvals are in review_resolutions.
     approved_digest    CHAR(64)     NULL,
     -- How much of the payment's external money the requester or operators have seen (DuplicateRule).
     seen_minor         BIGINT       NOT NULL DEFAULT 0,
@@ -60,49 +60,49 @@ CREATE TABLE refund_jobs (
     claim_id           CHAR(36)     NULL,
     lease_until        DATETIME(6)  NULL,
 
-    -- What comes next, and when. New evidence makes the refund due, but no earlier than not_before.
+    -- The next step and when it is due. New evidence makes the refund due sooner, but never before not_before.
     next_action        VARCHAR(16)  NOT NULL,
     next_run_at        DATETIME(6)  NULL,
     not_before         DATETIME(6)  NULL,
-    -- What the refund waits for, and since when (Waits). waits_for is null if nothing is left to do.
-    -- Neither changes between an ordinary refund's acceptance and its end, so their index is not written meanwhile.
+    -- What the refund is waiting for, and since when (Waits). waits_for is null if there is nothing left to do.
+    -- For an ordinary refund, neither column changes between acceptance and completion, which avoids writes to their index.
     waits_for          VARCHAR(72)  NULL,
     waiting_since      DATETIME(6)  NULL,
 
     -- The refund's place in the dispatcher's queue (Lane, Admissions). No decision about money reads these columns.
     lane               VARCHAR(8)   NOT NULL DEFAULT 'single',
-    -- When the dispatcher wakes the workflow unless a claim comes first: when an admission runs out, or at once after a change
-    -- that needs no call, such as a cancel.
+    -- When the dispatcher should signal the workflow, unless the refund is claimed first. This is when an admission expires, or
+    -- immediately after a change that needs no provider call, such as a cancellation.
     wake_at            DATETIME(6)  NULL,
     -- How many requests of the provider's rate limit the last admission has reserved.
     permits            INT          NOT NULL DEFAULT 0,
-    -- When the dispatcher takes the refund next; null if the dispatcher has nothing to do for it.
+    -- When the dispatcher next handles the refund; null if the dispatcher has nothing to do for it.
     due_at             DATETIME(6) /* [jooq ignore start] */
         GENERATED ALWAYS AS (COALESCE(wake_at, lease_until, next_run_at)) STORED /* [jooq ignore stop] */,
 
-    -- What happened. A resend under the same provider key repeats sent_request byte for byte.
+    -- The outcome. A resend under the same idempotency key repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
     sent_request       MEDIUMTEXT   NULL,
     -- The last attempt under an earlier provider key; 0 if the key was never replaced.
     key_renewed_after_attempt BIGINT       NOT NULL DEFAULT 0,
-    -- Operators have decided that the refund takes nothing back from the payment's seller.
+    -- True if operators decided to refund without reversing the transfer to the payment's seller.
     without_reversal   BOOLEAN      NOT NULL DEFAULT FALSE,
     provider_refund_id VARCHAR(255) NULL,
     pending_reason     VARCHAR(255) NULL,
     review_reason      VARCHAR(64)  NULL,
     failure_code       VARCHAR(128) NULL,
-    -- The amount that the caller was told is paid. The currency is null unless it differs from the requested one.
+    -- The amount that we reported to the caller as paid. The currency is null unless it differs from the requested currency.
     moved_minor        BIGINT       NULL,
     moved_currency     CHAR(3)      NULL,
-    -- rejected: the request was rejected at intake. ended_unpaid: the caller was at some time told that the refund is not paid.
+    -- rejected: the request was rejected at intake. ended_unpaid: at some point we reported the refund to the caller as unpaid.
     rejected            BOOLEAN      NOT NULL DEFAULT FALSE,
     ended_unpaid       BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at         DATETIME(6)  NOT NULL,
     updated_at         DATETIME(6)  NOT NULL,
     closed_at          DATETIME(6)  NULL,
 
-    -- The refund has succeeded or was never sent, and was never reported as unpaid. If its payment has only ordinary refunds,
-    -- the rules read such refunds as one sum, and not row by row.
+    -- True if the refund succeeded or was never sent, and was never reported as unpaid. If the payment has only ordinary refunds, the
+    -- rules load such refunds as one sum instead of row by row.
     summed             BOOLEAN /* [jooq ignore start] */ GENERATED ALWAYS AS (
         NOT rejected AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
     -- Lets a batch count its refunds from an index alone (BatchRefunds). No rule reads it.
@@ -139,12 +139,12 @@ CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, la
 -- A batch's refunds in searches, and its progress.
 CREATE INDEX ix_refund_jobs_batch_created ON refund_jobs (batch_id, created_at);
 CREATE INDEX ix_refund_jobs_batch ON refund_jobs (batch_id, batch_status, closed_at);
--- A payment's refunds, and among them those that the rules read row by row.
+-- A payment's refunds, including a quick way to find those that the rules load row by row.
 CREATE INDEX ix_refund_jobs_payment ON refund_jobs (caller, payment_id, summed);
 -- A caller's own lists.
 CREATE INDEX ix_refund_jobs_caller_state ON refund_jobs (caller, state, created_at);
 CREATE INDEX ix_refund_jobs_caller ON refund_jobs (caller, created_at);
--- Operators' lists and searches. A search by the provider's id may not name the account.
+-- Operators' lists and searches. A search by provider ID does not always specify the account.
 CREATE INDEX ix_refund_jobs_created ON refund_jobs (created_at);
 CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, created_at);
 CREATE INDEX ix_refund_jobs_waiting ON refund_jobs (waits_for, provider, waiting_since, id);
@@ -161,10 +161,10 @@ CREATE TABLE refund_attempts (
     kind           VARCHAR(16)  NOT NULL,
     worker         VARCHAR(128) NOT NULL,
     claimed_at     DATETIME(6)  NOT NULL,
-    -- Committed before the call is made. With a time here and no outcome, nobody knows what the call did.
+    -- Committed before the call is made. If this is set and outcome is null, the result of the call is unknown.
     called_at      DATETIME(6)  NULL,
     outcome        VARCHAR(32)  NULL,
-    -- Why the call did not reach the provider; decisions read this. detail is for people, and no decision reads it.
+    -- stop_reason says why the call did not reach the provider, and the rules use it. detail is only for display.
     stop_reason    VARCHAR(32)  NULL,
     detail         VARCHAR(500) NULL,
     -- The provider's Retry-After, in milliseconds.
@@ -180,7 +180,7 @@ CREATE TABLE refund_attempts (
 -- The claims that have not ended, and the newest of the others.
 CREATE INDEX ix_refund_attempts_ended ON refund_attempts (ended_at);
 
--- Who moved a refund, from which state to which, and why. Append-only.
+-- Every state change of a refund, with who made it and why. Append-only.
 CREATE TABLE refund_transitions (
     id            BIGINT       NOT NULL AUTO_INCREMENT,
     job_id        BIGINT       NOT NULL,
@@ -192,7 +192,7 @@ CREATE TABLE refund_transitions (
     reason        VARCHAR(500) NULL,
     -- Null unless to_state is manual_review.
     review_reason VARCHAR(32)  NULL,
-    -- What was left of the payment. Null unless this row rejects a request as exceeds_refundable.
+    -- The refundable balance. Null unless this row rejects a request as exceeds_refundable.
     refundable_minor BIGINT    NULL,
     at            DATETIME(6)  NOT NULL,
     CONSTRAINT pk_refund_transitions PRIMARY KEY (id)
@@ -214,18 +214,19 @@ CREATE INDEX ix_metadata_index_entry ON metadata_index (entry_hash, created_at, 
 
 -- Payments and what left them ---------------------------------------------------------------------------------------
 
--- One payment of one caller, and its balance. It can still refund captured - reserved - refunded - outside.
--- Every transaction that can move or stop its money locks this row first (LockedPayment).
+-- One payment of one caller, and its balance. The refundable balance is captured - reserved - refunded - external.
+-- Every transaction that can move or stop the payment's money locks this row first (LockedPayment).
 CREATE TABLE payments (
     caller              VARCHAR(64)  NOT NULL,
     payment_id          VARCHAR(128) NOT NULL,
-    -- The caller's own id, if the payment was first stored under the provider's id or a file's. It is set at most once.
-    -- Requests may name the payment by either id, and other tables refer to payment_id only.
+    -- The caller's own ID, if the payment was first stored under the provider's ID or an ID from a file. It is set at most once.
+    -- Requests can use either ID, but other tables refer only to payment_id.
     second_id           VARCHAR(128) NULL,
-    -- Its unique key keeps a new payment from taking another's second id, and the reverse.
+    -- The unique key on this column stops a new payment from taking another payment's second ID, and vice versa.
     newest_id           VARCHAR(128) /* [jooq ignore start] */
         GENERATED ALWAYS AS (COALESCE(second_id, payment_id)) STORED /* [jooq ignore stop] */,
-    -- Whether only a file has claimed payment_id, or the captured amount and currency. The caller's registration corrects them.
+    -- Whether payment_id, or the captured amount and currency, came only from an uploaded file. The caller's registration corrects
+    -- them.
     id_from_file        BOOLEAN      NOT NULL DEFAULT FALSE,
     amount_from_file    BOOLEAN      NOT NULL DEFAULT FALSE,
     provider            VARCHAR(32)  NOT NULL,
@@ -236,29 +237,31 @@ CREATE TABLE payments (
     seller              VARCHAR(128) NULL,
     currency            CHAR(3)      NOT NULL,
     captured_minor      BIGINT       NOT NULL,
-    -- When the caller last corrected the provider or its payment id; null if never. Checks before then saw another payment.
+    -- When the caller last corrected the provider or its payment ID; null if never. Earlier checks were for a different payment.
     id_corrected_at     DATETIME(6)  NULL,
     -- The requested amounts of its open refunds, the outflows of its succeeded refunds, and all other outflows (PaymentBooks).
     reserved_minor      BIGINT       NOT NULL DEFAULT 0,
     refunded_minor      BIGINT       NOT NULL DEFAULT 0,
     external_minor       BIGINT       NOT NULL DEFAULT 0,
-    -- By how much these three exceed captured_minor. Money that has already left is recorded even if it is too much.
+    -- The amount by which those three together exceed captured_minor. Money that has already left is recorded even if it is too much.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
-    -- The most that the provider refunds in total, such as 55.00 if a voucher paid 25.00 of 80.00; null if it has shown no such limit.
+    -- The maximum total that the provider will refund, such as 55.00 if a voucher paid 25.00 of 80.00. Null if there is no known
+    -- limit.
     provider_limit_minor BIGINT      NULL,
-    -- The part of captured_minor above that limit, less what operators have paid in another way (PaymentBooks).
+    -- The part of captured_minor above that limit, minus any manual payouts (PaymentBooks).
     unrefundable_minor  BIGINT       NOT NULL DEFAULT 0,
-    -- The payment is disputed while either is true: the caller's own mark, and whether the provider reports a dispute as open.
+    -- The payment is disputed if the caller has marked it as disputed, or if the provider reports an open dispute.
     marked_disputed     BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- When the payment is next read at its provider; null if never. A read is void if read_version rose after it began.
+    -- When to fetch the payment from its provider next; null if no read is due. A read is stale if read_version changed after it
+    -- started.
     read_due_at         DATETIME(6)  NULL,
     read_version        BIGINT       NOT NULL DEFAULT 0,
-    -- True if only the caller's own, trouble-free refunds took money, so that most need not be loaded (PaymentBooks.isPlain).
+    -- True if the payment has only ordinary refunds by its caller, so that most of them need not be loaded (PaymentBooks.isPlain).
     plain               BOOLEAN      NOT NULL DEFAULT TRUE,
     created_at          DATETIME(6)  NOT NULL,
     CONSTRAINT pk_payments PRIMARY KEY (caller, payment_id),
-    -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
+    -- Without this key, any caller that knows a payment's provider ID could register and refund the payment again.
     CONSTRAINT uk_payments_one_owner UNIQUE (provider, provider_account, provider_payment_id),
     CONSTRAINT uk_payments_newest_id UNIQUE (caller, newest_id),
     CONSTRAINT ck_payments_captured CHECK (captured_minor > 0),
@@ -268,13 +271,13 @@ CREATE TABLE payments (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
--- A search by the provider's id may not name the account.
+-- A search by provider ID does not always specify the account.
 CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
 -- The desk's search by amount reads the newest payments of each currency and caller.
 CREATE INDEX ix_payments_amount ON payments (captured_minor, currency, caller, created_at);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
--- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search and error messages read it. Append-only.
+-- Another provider ID for a payment, such as Stripe's ch_1 for pi_1. Only the search and error messages read it. Append-only.
 CREATE TABLE payment_aliases (
     alias               VARCHAR(255) NOT NULL,
     provider            VARCHAR(32)  NOT NULL,
@@ -290,27 +293,28 @@ CREATE TABLE read_requests (
     provider_account    VARCHAR(128) NOT NULL,
     provider_payment_id VARCHAR(255) NOT NULL,
     requested_at        DATETIME(6)  NOT NULL,
-    -- Whether the provider cannot be read or has not responded in time, so that operators must look.
+    -- Whether the provider cannot be read or has not responded in time, so that operators must check the payment.
     overdue             BOOLEAN      NOT NULL DEFAULT FALSE,
     CONSTRAINT pk_read_requests PRIMARY KEY (provider, provider_account, provider_payment_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- One movement of money to a customer, whoever caused it (docs/explanation/outflows.md). A refund's outflow is booked in the
--- transaction that ends the refund. A row changes only under its payment's lock.
+-- One refund, chargeback or manual payout, whoever caused it (docs/explanation/outflows.md). The outflow of one of our refunds is
+-- recorded as its payout in the transaction that completes the refund. A row changes only while its payment is locked.
 CREATE TABLE outflows (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
     kind                VARCHAR(16)  NOT NULL,
-    -- The provider's id of the refund or dispute, or a name that we made up, such as resolution-17 for a transfer.
+    -- The provider's ID of the refund or dispute, or an ID that we generated, such as resolution-17 for a manual payout.
     reference           VARCHAR(330) NOT NULL,
 
-    -- Its payment; null until that is known and registered. The two provider ids are those by which a report named the payment.
+    -- The outflow's payment; null until the payment is known and registered. The two provider IDs are the ones that the report
+    -- contained.
     caller              VARCHAR(64)  NULL,
     payment_id          VARCHAR(128) NULL,
     provider_payment_id VARCHAR(255) NULL,
     other_payment_id    VARCHAR(255) NULL,
-    -- The refund that it pays, and whether it was made outside and assigned to that refund by an operator or the caller.
+    -- The refund that this outflow pays. assigned is true if we did not send the money, but an operator or the caller linked it.
     job_id              BIGINT       NULL,
     assigned            BOOLEAN      NOT NULL DEFAULT FALSE,
     -- As reported; null if unknown.
@@ -318,7 +322,8 @@ CREATE TABLE outflows (
     currency            CHAR(3)      NULL,
     source              VARCHAR(16)  NOT NULL,
 
-    -- What is known (OutflowStatus): the provider's last proof, whether operators have set the state, and an open hint.
+    -- What we know (OutflowStatus): the status that the provider last confirmed, whether operators set the state, and any unverified
+    -- report.
     state               VARCHAR(16)  NOT NULL,
     proven              VARCHAR(16)  NULL,
     overruled           BOOLEAN      NOT NULL DEFAULT FALSE,
@@ -328,17 +333,17 @@ CREATE TABLE outflows (
     denials             INT          NOT NULL DEFAULT 0,
     overdue             BOOLEAN      NOT NULL DEFAULT FALSE,
 
-    -- Whether operators have ever decided on it or relied on it. It is then polled, even after a proof.
+    -- Whether operators have ever decided on or relied on this outflow. If so, it is polled even after the provider has confirmed it.
     watched             BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The fencing token of its lookups: each claim and each change raises it, which discards older lookups' results.
+    -- The fencing token for lookups. Every claim and every change increments it, which discards the results of older lookups.
     attempt             BIGINT       NOT NULL DEFAULT 0,
     next_lookup_at     DATETIME(6)  NULL,
 
-    -- The provider had made it by this time; null if unknown. For a late report this is earlier than counted_at.
+    -- The provider had created the outflow by this time; null if unknown. For a late report, this is earlier than counted_at.
     created_no_later_than DATETIME(6)  NULL,
     counted_at          DATETIME(6)  NULL,
     confirmed_at        DATETIME(6)  NULL,
-    -- When its refund succeeded under this id. At most one outflow of a refund has this time.
+    -- When the refund succeeded through this outflow. At most one outflow of a refund has this column set.
     booked_at           DATETIME(6)  NULL,
     reversed_at         DATETIME(6)  NULL,
     CONSTRAINT pk_outflows PRIMARY KEY (id),
@@ -353,12 +358,12 @@ CREATE INDEX ix_outflows_payment ON outflows (caller, payment_id, job_id);
 CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
 CREATE INDEX ix_outflows_reversed ON outflows (reversed_at);
 CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_lookup_at);
--- Finds the outflows that were reported before their payment was registered, and by amount those that name no payment.
+-- Finds the outflows that were reported before their payment was registered, and finds outflows without a payment by amount.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, caller, amount_minor);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 
--- Questions for operators about a payment's outflows. Each recount of the payment adds the new ones and deletes the settled ones.
--- Refunds in review are not listed here. digest covers the facts, so an accepted case reopens when they change.
+-- Problems with a payment's money that operators must resolve. Recomputing the payment inserts new cases and deletes resolved ones.
+-- Refunds in manual review are not listed here. digest is a hash of the facts, so an accepted case reopens when they change.
 CREATE TABLE cases (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
     caller       VARCHAR(64)  NOT NULL,
@@ -376,9 +381,9 @@ CREATE TABLE cases (
 
 CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
 
--- A request and a cancel both insert their operation key here, so the primary key decides which came first. A key without
--- a refund is a tombstone: its request is stored as cancelled when it arrives (OperationKeys).
--- waived: the key's refund has failed or come back, and its requester has said that it is no longer owed.
+-- A request and a cancellation both insert their operation key here, so the primary key decides which came first. A key without a
+-- refund is a tombstone: when its request arrives, it is stored as cancelled (OperationKeys).
+-- waived: the refund failed or was returned, and its requester has said that it is no longer owed.
 CREATE TABLE operation_keys (
     caller        VARCHAR(64)  NOT NULL,
     operation_key VARCHAR(128) NOT NULL,
@@ -387,9 +392,9 @@ CREATE TABLE operation_keys (
     CONSTRAINT pk_operation_keys PRIMARY KEY (caller, operation_key)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The latest rejection of each key under which a caller's request stored no refund (RejectedRequests). A row counts only
--- while operation_keys lacks its key, and the sweep deletes it afterwards. It has none of the request's free text.
--- payment_id and the amount are null if the request had no valid ones.
+-- The latest rejection of each request that stored no refund (RejectedRequests). A row is listed only until its key appears in
+-- operation_keys, and the sweep then deletes it. The request's free text is not stored.
+-- payment_id and the amount are null if they were missing or invalid.
 CREATE TABLE rejected_requests (
     caller            VARCHAR(64)  NOT NULL,
     operation_key     VARCHAR(128) NOT NULL,
@@ -405,8 +410,8 @@ CREATE TABLE rejected_requests (
 
 CREATE INDEX ix_rejected_requests_code ON rejected_requests (caller, code, payment_id);
 
--- What providers reported of disputes: the newest report of each status, in whatever order they came.
--- The amount is null if the report had none; reported_at is by the provider's clock for an event, and by ours for a read.
+-- Dispute reports from providers: the newest report of each status, in whatever order the reports arrived.
+-- The amount is null if the report had none. reported_at uses the provider's clock for a webhook, and our clock for a read.
 CREATE TABLE dispute_reports (
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
@@ -418,7 +423,7 @@ CREATE TABLE dispute_reports (
     reported_at         DATETIME(6)  NULL,
     -- The date of the newest event. Unlike reported_at, no read of the payment changes it.
     event_at            DATETIME(6)  NULL,
-    -- When the newest report of this status came, by our clock.
+    -- When the newest report of this status arrived, by our clock.
     received_at         DATETIME(6)  NOT NULL,
     -- Whether two operators have closed this report of an open dispute. A newer report resets it.
     closed              BOOLEAN      NOT NULL DEFAULT FALSE,
@@ -453,7 +458,7 @@ CREATE TABLE batches (
     source_id       BIGINT       NULL,
     source_line     INT          NULL,
 
-    -- How many lines are stored, how many are checked, and how many come before the first that still waits to become a refund.
+    -- How many lines are stored, how many are checked, and how many come before the first line that has not become a refund yet.
     line_count      INT          NOT NULL DEFAULT 0,
     checked_lines   INT          NOT NULL DEFAULT 0,
     accepted_lines  INT          NOT NULL DEFAULT 0,
@@ -461,7 +466,7 @@ CREATE TABLE batches (
     -- only if its cursor is unchanged. A lease that ended long ago, while work is left, shows that the batch is stuck.
     runner          CHAR(36)     NULL,
     runner_until    DATETIME(6)  NULL,
-    -- When the check next tries to read a payment that its provider did not return.
+    -- When the batch check retries fetching a payment that the provider did not return.
     check_retry_at  DATETIME(6)  NULL,
 
     -- The result of the check: the sums as a JSON array, and the digest that an approval must repeat.
@@ -471,12 +476,12 @@ CREATE TABLE batches (
     -- The operator who approved the batch; null before the start, and if its caller has started it.
     approved_by     VARCHAR(128) NULL,
     started_at      DATETIME(6)  NULL,
-    -- The warnings that the start has confirmed (LineWarning), separated by commas.
+    -- The warnings that were confirmed when the batch was started (LineWarning), separated by commas.
     confirmed_warnings VARCHAR(128) NOT NULL DEFAULT '',
-    -- A batch starts on trial: its first ten refunds are sent, and it pauses if six of them fail for one cause.
+    -- A batch starts with a trial: its first ten refunds are sent, and it pauses if six of them fail for the same reason.
     on_trial        BOOLEAN      NOT NULL DEFAULT TRUE,
 
-    -- How many lines are left unpaid (UnpaidLines), and whether that number may still change, so that it is counted again.
+    -- How many lines are left unpaid (UnpaidLines), and whether that number may still change and must be recounted.
     unhandled_lines INT          NOT NULL DEFAULT 0,
     needs_count     BOOLEAN      NOT NULL DEFAULT FALSE,
     -- Operators have dealt with the lines that were unpaid by this time; null if they have not.
@@ -486,7 +491,7 @@ CREATE TABLE batches (
     -- The last change of state; during the upload, the last stored chunk.
     changed_by      VARCHAR(128) NOT NULL,
     changed_at      DATETIME(6)  NOT NULL,
-    -- When the last line got its final outcome; null until then.
+    -- When the last line reached its final outcome; null until then.
     ended_at        DATETIME(6)  NULL,
     content_since   DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_batches PRIMARY KEY (id),
@@ -518,7 +523,7 @@ CREATE TABLE batch_lines (
     request       MEDIUMTEXT   NULL,
     error_code    VARCHAR(32)  NULL,
     error_message VARCHAR(500) NULL,
-    -- Copies of two cells, by which support finds the line. They are compared without case, and erased with the cells.
+    -- Copies of two cells, so that support can search for the line. They are case-insensitive, and are erased with the cells.
     order_number  VARCHAR(128) /* [jooq ignore start] */ COLLATE utf8mb4_general_ci /* [jooq ignore stop] */ NULL,
     customer      VARCHAR(254) /* [jooq ignore start] */ COLLATE utf8mb4_general_ci /* [jooq ignore stop] */ NULL,
     content_since DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
@@ -537,9 +542,10 @@ CREATE TABLE batch_verdicts (
     verdict             VARCHAR(24)  NOT NULL,
     code                VARCHAR(32)  NULL,
     message             VARCHAR(500) NULL,
-    -- What the start must confirm for the line to be paid (LineWarning), separated by commas.
+    -- The warnings that must be confirmed before the line is paid (LineWarning), separated by commas.
     warnings            VARCHAR(128) NOT NULL DEFAULT '',
-    -- The line's operation key, or its successor if that key was used up (SuccessorKeys). Null if the check did not get that far.
+    -- The line's operation key, or its replacement if that key was already used (SuccessorKeys). Null if the check did not get that
+    -- far.
     refund_key          VARCHAR(128) NULL,
     -- The payment as it is registered, or will be; null if the check did not get that far.
     -- captured_minor is null if the payment was already registered at the check.
@@ -559,7 +565,7 @@ CREATE TABLE batch_verdicts (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_batch_verdicts_verdict ON batch_verdicts (batch_id, verdict, line);
--- A payment's lines in all batches, by the provider's id.
+-- A payment's lines in all batches, by the provider's ID.
 CREATE INDEX ix_batch_verdicts_provider_payment ON batch_verdicts (provider_payment_id, batch_id);
 CREATE INDEX ix_batch_verdicts_waiting ON batch_verdicts (batch_id, waiting_at, line);
 -- A refund's line.
@@ -567,7 +573,7 @@ CREATE INDEX ix_batch_verdicts_refund_key ON batch_verdicts (refund_key, batch_i
 -- A payment's lines in all batches.
 CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (payment_id, batch_id);
 
--- An uploaded file that waits at the desk until its columns are mapped (WaitingFiles). An operator has at most one.
+-- An uploaded file that waits at the desk until its columns are mapped (PendingUploads). An operator has at most one.
 -- It holds personal data, and is deleted when it becomes a batch, or after an hour.
 CREATE TABLE waiting_files (
     uploaded_by VARCHAR(128) NOT NULL,
@@ -585,7 +591,7 @@ CREATE INDEX ix_waiting_files_created ON waiting_files (created_at);
 
 -- Evidence ----------------------------------------------------------------------------------------------------------
 
--- Everything that a provider or a person reported about a refund, however late it arrived. Append-only.
+-- Everything that a provider or an operator reported about a refund, however late it arrived. Append-only.
 CREATE TABLE provider_observations (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
     provider            VARCHAR(32)  NOT NULL,
@@ -593,7 +599,7 @@ CREATE TABLE provider_observations (
     -- The same in every delivery of the same message.
     dedup_key           VARCHAR(255) NOT NULL,
     kind                VARCHAR(16)  NOT NULL,
-    -- Null for an orphan, which matched no refund when it came.
+    -- Null for an orphan, which matched no refund when it arrived.
     job_id              BIGINT       NULL,
     -- The claim whose call got this response; null for a webhook or a settlement line.
     attempt             BIGINT       NULL,
@@ -603,8 +609,8 @@ CREATE TABLE provider_observations (
     detail              VARCHAR(500) NULL,
     -- The provider's own message about a decline, a failure or an error. For operators only: it may quote personal data.
     reason              VARCHAR(500) NULL,
-    -- Why a declined or failed refund needs an operator; null if that is final. Also insufficient_balance for a refund
-    -- that the provider has queued until a top-up.
+    -- review_reason: why a declined or failed refund needs an operator; null if the failure is final. It is also insufficient_balance
+    -- for a refund that the provider has queued until a top-up.
     -- replayed: whether a decline only repeats the provider's stored response to an earlier request with the same key.
     review_reason       VARCHAR(32)  NULL,
     replayed            BOOLEAN      NOT NULL DEFAULT FALSE,
@@ -614,7 +620,7 @@ CREATE TABLE provider_observations (
     currency            CHAR(3)      NULL,
     -- The reference by which the customer's bank finds the refund, such as an acquirer reference number (ARN).
     bank_reference      VARCHAR(255) NULL,
-    -- True for a proof. False for a hint, which only causes a lookup.
+    -- True for a trusted report (a proof). False for an unverified report (a hint), which only triggers a lookup.
     is_proof            BOOLEAN      NOT NULL,
     payload             MEDIUMTEXT   NOT NULL,
     received_at         DATETIME(6)  NOT NULL,
@@ -625,7 +631,7 @@ CREATE TABLE provider_observations (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_provider_observations_job ON provider_observations (job_id, id);
--- An orphan is matched later by our key, or by the provider's id of the refund.
+-- An orphan is matched later by idempotency key, or by the provider's ID of the refund.
 CREATE INDEX ix_provider_observations_provider_key ON provider_observations (provider, provider_account, provider_key);
 CREATE INDEX ix_provider_observations_refund_id ON provider_observations (provider, provider_account, provider_refund_id);
 CREATE INDEX ix_provider_observations_bank_reference ON provider_observations (bank_reference);
@@ -652,9 +658,9 @@ CREATE TABLE unread_evidence (
 
 -- Settlement files --------------------------------------------------------------------------------------------------
 
--- A settlement file that passed the checks. Its lines count only once stored_at is set; compared_at is set when all
--- evidence from it is stored. period_from and period_until are null for a file without dates.
--- ignored_warning is the warning that the operator overrode with force. skipped_rows names the types of row that were not read.
+-- A settlement file that passed the checks. Its lines count only once stored_at is set; compared_at is set when all evidence from it
+-- is stored. period_from and period_until are null for a file without dates. ignored_warning is the warning that the operator overrode
+-- with force. skipped_rows lists the row types that were not read.
 CREATE TABLE settlement_files (
     id               BIGINT       NOT NULL AUTO_INCREMENT,
     provider         VARCHAR(32)  NOT NULL,
@@ -684,8 +690,8 @@ CREATE TABLE settlement_files (
 CREATE INDEX ix_settlement_files_compared ON settlement_files (compared_at);
 CREATE INDEX ix_settlement_files_count_due ON settlement_files (count_due_at);
 
--- A file's lines about refunds; payments, fees and payouts are not kept. Append-only.
--- provider_payment_ids is separated by spaces. entry identifies one booking at the provider, in every report that has it.
+-- A file's lines about refunds; payments, fees and payouts are not kept. Append-only. provider_payment_ids is separated by spaces.
+-- entry identifies one transaction at the provider, and is the same in every file.
 CREATE TABLE settlement_lines (
     file_id              BIGINT       NOT NULL,
     line                 BIGINT       NOT NULL,
@@ -703,7 +709,7 @@ CREATE TABLE settlement_lines (
 
 CREATE INDEX ix_settlement_lines_refund ON settlement_lines (provider_refund_id);
 
--- Differences that a person has explained. digest covers the facts that they saw. Append-only.
+-- Reconciliation differences that an operator has explained. digest is a hash of the facts that the operator saw. Append-only.
 CREATE TABLE settlement_explanations (
     id                 BIGINT       NOT NULL AUTO_INCREMENT,
     provider           VARCHAR(32)  NOT NULL,
@@ -725,8 +731,8 @@ CREATE INDEX ix_settlement_explanations_content ON settlement_explanations (cont
 -- What operators did ------------------------------------------------------------------------------------------------
 -- The audit log reads these tables newest first, which is what their indexes on times are for.
 
--- What was decided about a refund or a payment, who proposed it and who approved it. A refund that needs an approval
--- proposes its own 'send'. That proposal waits as 'requested', not as 'waiting', because it does not lapse.
+-- Decisions about a refund or a payment, with who proposed and who approved each one. A refund that needs an approval automatically
+-- gets a 'send' proposal. Its status is 'requested' instead of 'waiting', because it never expires.
 CREATE TABLE review_resolutions (
     id                 BIGINT        NOT NULL AUTO_INCREMENT,
     caller             VARCHAR(64)   NOT NULL,
@@ -740,22 +746,22 @@ CREATE TABLE review_resolutions (
     version            CHAR(32)      NOT NULL,
     status             VARCHAR(16)   NOT NULL,
     resolution         VARCHAR(32)   NOT NULL,
-    -- What it does to the money, in the words that an approval repeats.
+    -- The decision's effect on the money, as text that the approval must repeat.
     effect             VARCHAR(500)  NOT NULL,
-    -- The same as values (MoneyEffect); null for 'send'.
+    -- The same effect as structured values (MoneyEffect); null for 'send'.
     effect_kind        VARCHAR(16)   NULL,
     effect_minor       BIGINT        NULL,
     effect_currency    CHAR(3)       NULL,
     outflow_id         BIGINT        NULL,
     case_id            BIGINT        NULL,
     dispute_id         VARCHAR(255)  NULL,
-    -- For both_owed and already_paid: how much of the external money was for something else than this refund.
+    -- For both_owed and already_paid: how much of the external money was for something other than this refund.
     seen_minor         BIGINT        NULL,
-    -- The caller to which move_payment gives the payment; null for every other resolution.
+    -- The caller to which move_payment moves the payment; null for every other resolution.
     to_caller          VARCHAR(64)   NULL,
     evidence           VARCHAR(1000) NOT NULL,
     reason             VARCHAR(1000) NOT NULL,
-    -- The provider's refund and the amount that operators name. Amount and currency are null where they are as requested.
+    -- The provider refund and the amount that operators entered. The amount and currency are null if they equal the requested ones.
     provider_refund_id VARCHAR(255)  NULL,
     moved_minor        BIGINT        NULL,
     moved_currency     CHAR(3)       NULL,
@@ -776,10 +782,10 @@ CREATE INDEX ix_review_resolutions_payment ON review_resolutions (caller, paymen
 CREATE INDEX ix_review_resolutions_status ON review_resolutions (status);
 CREATE INDEX ix_review_resolutions_content ON review_resolutions (content_since);
 
--- Each refund or decision that one operator made without a second approver (AloneLimits). The audit log says who and when.
+-- Each refund or decision that one operator made without a second approval (SingleOperatorLimits). The audit log says who and when.
 CREATE TABLE acts_alone (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
-    -- The payment as its provider knows it, so that registering it under another caller or id does not renew its limit.
+    -- The payment is identified by its provider ID, so that registering it under another caller or ID does not reset its limit.
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
     provider_payment_id VARCHAR(255) NOT NULL,
@@ -801,7 +807,7 @@ CREATE TABLE daily_totals_alone (
     CONSTRAINT pk_daily_totals_alone PRIMARY KEY (currency, utc_day)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- Orphans that a person has explained. The explanation is in operator_actions. Append-only.
+-- Unmatched provider events that an operator has explained. The explanation is in operator_actions. Append-only.
 CREATE TABLE dismissed_orphans (
     observation_id BIGINT       NOT NULL,
     dismissed_by   VARCHAR(128) NOT NULL,
@@ -835,12 +841,12 @@ CREATE INDEX ix_operator_actions_refund ON operator_actions (operation_key, at);
 CREATE INDEX ix_operator_actions_payment ON operator_actions (payment_id);
 CREATE INDEX ix_operator_actions_content ON operator_actions (content_since);
 
--- One row: which inbox entries have been announced in the operators' chat (AnnouncedEntries).
+-- One row: which inbox entries have been announced in the operators' chat (ChatNotificationState).
 CREATE TABLE announced_entries (
     id          INT         NOT NULL,
     -- A line for each entry, with a hash of its identity and its size.
     entries     MEDIUMTEXT  NOT NULL,
-    -- How many notices were started. Every update names it, so that of several instances only one sends the next.
+    -- The number of notices started. Every update checks this value, so that only one instance sends the next notice.
     notices     BIGINT      NOT NULL,
     -- No further notice is sent before this time.
     quiet_until DATETIME(6) NOT NULL,
@@ -899,10 +905,10 @@ CREATE TABLE provider_controls (
     requests_per_second DECIMAL(10,3) NULL,
     changed_by       VARCHAR(128)  NOT NULL,
     changed_at       DATETIME(6)   NOT NULL,
-    -- When an operator last said that the merchant's balance there is topped up, and who; null if nobody has.
+    -- When an operator last confirmed a top-up of the merchant's balance at this provider, and who did; null if nobody has.
     topped_up_at     DATETIME(6)   NULL,
     topped_up_by     VARCHAR(128)  NULL,
-    -- When the rate that the provider's 429s have lowered is back at the limit (Slowdown); null if it was never lowered.
+    -- When the request rate returns to the full limit after 429 responses lowered it (Slowdown); null if it was never lowered.
     slowed_until     DATETIME(6)   NULL,
     -- When the circuit breaker opened (CircuitBreaker); null while it is closed.
     breaker_opened_at     DATETIME(6) NULL,
@@ -927,21 +933,21 @@ CREATE TABLE provider_rate_limits (
 
 -- Callers -----------------------------------------------------------------------------------------------------------
 
--- Outgoing events, each written in the transaction of the change that it reports.
--- Each is exactly one of these: waiting (next_try_at says from when it is due), delivered, or dead.
+-- Outgoing events, each written in the same transaction as the change that it reports.
+-- An event is in exactly one state: waiting (due at next_try_at), delivered, or undeliverable (dead_at is set).
 CREATE TABLE outbox_events (
     id             BIGINT       NOT NULL AUTO_INCREMENT,
     event_id       CHAR(36)     NOT NULL,
     -- The caller to which the event is delivered.
     caller         VARCHAR(64)  NOT NULL,
-    -- The refund; for an event about an outflow, the negative of that row's id; 0 for an event about a batch.
+    -- The refund; for an event about an outflow, the negative of that row's ID; 0 for an event about a batch.
     job_id         BIGINT       NOT NULL,
     type           VARCHAR(64)  NOT NULL,
     payload        JSON         NOT NULL,
     created_at     DATETIME(6)  NOT NULL,
     tries          INT          NOT NULL DEFAULT 0,
     next_try_at    DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
-    -- Delivery is given up three days after this time. Reset to null when an operator retries a dead event.
+    -- Retries stop three days after this time. Reset to null when an operator retries an undeliverable event.
     first_tried_at DATETIME(6)  NULL,
     last_error     VARCHAR(200) NULL,
     delivered_at   DATETIME(6)  NULL,
@@ -954,7 +960,7 @@ CREATE TABLE outbox_events (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_outbox_events_job ON outbox_events (job_id, id);
--- A relay's next page, the lists of waiting and dead events, and the oldest for deletion.
+-- A relay's next page, the lists of waiting and undeliverable events, and the oldest for deletion.
 CREATE INDEX ix_outbox_events_callers_due ON outbox_events (caller, next_try_at, id);
 CREATE INDEX ix_outbox_events_due ON outbox_events (next_try_at, id);
 CREATE INDEX ix_outbox_events_dead ON outbox_events (dead_at, id);
@@ -1013,7 +1019,7 @@ CREATE TABLE recovery_state (
 INSERT INTO recovery_state (id) VALUES (1);
 /* [jooq ignore stop] */
 
--- A counter for each instance, which it increments every few seconds. If it has gone back, the database has lost commits.
+-- A counter for each instance, which it increments every few seconds. If a counter goes backward, the database has lost commits.
 CREATE TABLE heartbeats (
     instance CHAR(36) NOT NULL,
     beat     BIGINT   NOT NULL,

@@ -1,14 +1,17 @@
--- Each procedure erases the text of one row that may be personal (docs/how-to/retention.md). PersonalContent chooses the rows.
+-- Each procedure erases the text in one row that may contain personal data (docs/how-to/retention.md). PersonalDataEraser chooses the
+-- rows.
 --
--- A procedure runs with the rights of the migration user, who creates it. So the application's user needs no UPDATE on these
--- columns: it can erase a provider's response, but cannot replace the response with another, or change an amount.
+-- A procedure runs with the privileges of the migration user, who creates it. So the application's user needs no UPDATE on these
+-- columns: it can erase a provider's response, but cannot replace the response or change an amount.
 --
--- This file runs before every migration, because a dump leaves procedures out by default.
--- An existing procedure is replaced only if another user created it (see Schema). To change one, give it a new name; the previous build
--- then keeps working.
+-- This file runs before every migration, because a database dump omits procedures by default.
+-- An existing procedure is replaced only if another user created it (see Schema). To change a procedure, give it a new name, so that
+-- the previous version of the application keeps working.
 
--- A resend needs reason, metadata, provider_fields and sent_request, so an open refund is left alone. A closed refund is never sent again.
--- Only a cancel's transition can hold an operator's note: the reason for rejecting a refund that awaited its approval.
+-- Open refunds are skipped, because a resend needs reason, metadata, provider_fields and sent_request. A finished refund is never
+-- resent.
+-- The only transition that can hold an operator's note is a cancellation: the reason for rejecting a refund that was awaiting
+-- approval.
 CREATE PROCEDURE IF NOT EXISTS erase_refund_jobs(row_id BIGINT)
     UPDATE refund_jobs LEFT JOIN refund_transitions cancellation ON cancellation.job_id = refund_jobs.id AND cancellation.cause = 'cancelled'
     SET refund_jobs.reason = NULL, metadata = NULL, provider_fields = NULL, sent_request = NULL,

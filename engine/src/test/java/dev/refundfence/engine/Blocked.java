@@ -10,19 +10,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jooq.DSLContext;
 
-/** Makes a call wait for a row's lock that the test holds. */
+/** Makes a call wait for a row lock that the test holds. */
 public final class Blocked {
     private Blocked() {}
 
     /**
-     * Locks the row, lets {@code call} begin, and once it waits for the lock runs {@code meanwhile} and lets go.
+     * Locks the refund's row and starts {@code call}. Once the call is waiting for the lock, runs the SQL statement {@code meanwhile} and
+     * releases the lock.
      *
-     * @return what the call answered once it got the lock
+     * @return the result of the call
      */
     public static <T> T whileLocked(StoreFixture store, long jobId, String meanwhile, Callable<T> call) {
         CountDownLatch locked = new CountDownLatch(1);
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-            Future<T> answer = thread.submit(() -> {
+            Future<T> result = thread.submit(() -> {
                 locked.await();
                 return call.call();
             });
@@ -35,7 +36,7 @@ public final class Blocked {
                 awaitWaiting(sql);
                 return sql.execute(meanwhile);
             });
-            return answer.get();
+            return result.get();
         } catch (ExecutionException | InterruptedException e) {
             throw new AssertionError("the waiting call failed", e);
         }
@@ -46,11 +47,11 @@ public final class Blocked {
         untilWaiting(store, call, "%");
     }
 
-    /** For a call that runs other locking statements first: only a statement that is {@code LIKE} this pattern counts. */
+    /** The same, for a call that runs other locking statements first. Only a statement that is {@code LIKE} the given pattern counts. */
     public static void untilWaiting(StoreFixture store, Future<?> call, String statement) {
         while (!store.transactions.read(sql -> isSomebodyWaiting(sql, statement))) {
             if (call.isDone()) {
-                throw new AssertionError("it needed no lock that is held: " + call);
+                throw new AssertionError("the call finished without waiting for a lock: " + call);
             }
             Thread.onSpinWait();
         }
@@ -62,9 +63,9 @@ public final class Blocked {
         }
     }
 
-    // A user sees its own sessions: the locking statement is in the list from when it starts, so its own clock is fixed
-    // by then, and it cannot leave the list while another session holds the row. It is also listed while it is only
-    // prepared.
+    // A MySQL user can see its own sessions in the process list. A locking statement appears there when it starts, so
+    // its clock is already fixed, and it stays there while another session holds the row. The command filter excludes
+    // statements that are only being prepared.
     private static boolean isSomebodyWaiting(DSLContext sql, String statement) {
         String waiting = "SELECT COUNT(*) FROM information_schema.processlist"
                 + " WHERE id <> CONNECTION_ID() AND command IN ('Execute', 'Query') AND info LIKE ?"

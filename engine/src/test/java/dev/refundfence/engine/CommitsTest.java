@@ -8,21 +8,23 @@ import dev.refundfence.refund.RefundState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each commit of a refund guards one step, and each waits for the disk. */
+/** Counts the commits of an ordinary refund, because each commit waits for the disk. */
 @Tag("service")
 class CommitsTest {
     @Test
-    void accept_claim_begin_call_response_and_complete_are_one_transaction_each() {
+    void ordinary_refund_needs_five_commits() {
         try (StoreFixture store = StoreFixture.shared();
-                MysqlLine line = new MysqlLine(store.server.hostAndPort());
-                StoreFixture observed = store.over(line)) {
+                MysqlProxy proxy = new MysqlProxy(store.server.hostAndPort());
+                StoreFixture observed = store.over(proxy)) {
             String payment = store.payment();
-            line.forget();
+            proxy.clearStatements();
 
             Fence fence = observed.claimed(observed.accepted(payment));
-            observed.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+            observed.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
 
-            assertThat(line.said()).filteredOn("commit"::equalsIgnoreCase).hasSize(5);
+            assertThat(proxy.statements())
+                    .filteredOn("commit"::equalsIgnoreCase)
+                    .hasSize(5);
             assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.SUCCEEDED);
         }
     }

@@ -20,12 +20,12 @@ public final class LossyDataSource {
         this.real = real;
     }
 
-    /** The next call of that Connection method succeeds on the server and then throws. */
-    public void loseNextAnswerTo(String method) {
+    /** Makes the next call of this Connection method succeed on the server and then throw. */
+    public void loseNextResponseTo(String method) {
         armed.set(method);
     }
 
-    /** Rejects the next {@code times} connections. */
+    /** Refuses the next {@code times} connections. */
     public void refuseConnections(int times) {
         rejections.set(times);
     }
@@ -41,7 +41,7 @@ public final class LossyDataSource {
     private <T> T fake(Class<T> type, T target, UnaryOperator<Object> wrap) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             if (type == DataSource.class && rejections.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-                throw new SQLException("the database is away", "08001");
+                throw new SQLException("the database is unavailable", "08001");
             }
             Object result;
             try {
@@ -50,7 +50,7 @@ public final class LossyDataSource {
                 throw e.getCause();
             }
             if (method.getName().equals(armed.get()) && armed.getAndSet(null) != null) {
-                throw new SQLException("the connection was lost while " + method.getName() + " was answered", "08S01");
+                throw new SQLException("the connection was lost before " + method.getName() + " returned", "08S01");
             }
             return wrap.apply(result);
         };

@@ -7,8 +7,8 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.engine.MysqlLine.Cut;
-import dev.refundfence.engine.Operation.Question;
+import dev.refundfence.engine.MysqlProxy.Cut;
+import dev.refundfence.engine.Operation.PreparedCall;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -22,70 +22,73 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Cuts a real connection at the COMMIT of every operation: just before the server receives it, and just after it
- * commits.
+ * Cuts a real database connection at the COMMIT of every operation: once just before the server receives the COMMIT, and once just after
+ * the server has committed.
  */
 @Tag("service")
 class LostAckTest {
     static StoreFixture store;
-    static MysqlLine line;
-    static StoreFixture far;
+    static MysqlProxy proxy;
+    static StoreFixture proxied;
 
     @BeforeAll
     static void migrate() {
         store = StoreFixture.shared();
-        line = new MysqlLine(store.server.hostAndPort());
-        far = store.over(line);
+        proxy = new MysqlProxy(store.server.hostAndPort());
+        proxied = store.over(proxy);
     }
 
     @AfterAll
     static void close() {
-        far.close();
-        line.close();
+        proxied.close();
+        proxy.close();
         store.close();
     }
 
     @ParameterizedTest
     @EnumSource
-    void asked_again_after_a_commit_that_was_done_and_not_answered_it_is_done_once(Operation operation) {
-        Question question = operation.prepared(store);
-        loseTheCommit(question, Cut.BEFORE_IT_IS_ANSWERED);
-        operation.assertAgain(question.ask().apply(far));
-        assertThat(rows(question)).isEqualTo(rowsWithoutFault(operation));
+    void retry_after_lost_commit_ack_changes_nothing(Operation operation) {
+        PreparedCall call = operation.prepared(store);
+        loseTheCommit(call, Cut.AFTER_STATEMENT);
+        operation.assertRepeatedResult(call.run().apply(proxied));
+        assertThat(rows(call)).isEqualTo(rowsWithoutFault(operation));
     }
 
     @ParameterizedTest
     @EnumSource
-    void asked_again_after_a_commit_that_never_arrived_it_is_done_now(Operation operation) {
-        Question question = operation.prepared(store);
-        loseTheCommit(question, Cut.BEFORE_IT_ARRIVES);
-        operation.assertFirst(question.ask().apply(far));
-        assertThat(rows(question)).isEqualTo(rowsWithoutFault(operation));
+    void retry_after_lost_commit_applies_the_operation(Operation operation) {
+        PreparedCall call = operation.prepared(store);
+        loseTheCommit(call, Cut.BEFORE_STATEMENT);
+        operation.assertFirstResult(call.run().apply(proxied));
+        assertThat(rows(call)).isEqualTo(rowsWithoutFault(operation));
     }
 
-    /** The call must report an unknown commit and must not retry by itself. */
-    private static void loseTheCommit(Question question, Cut cut) {
-        line.cutAtNext("commit", cut);
-        assertThatThrownBy(() -> question.ask().apply(far)).isInstanceOf(CommitUnknownException.class);
-        assertThat(line.hasUnheardAnswer()).isEqualTo(cut == Cut.BEFORE_IT_IS_ANSWERED);
-        List<String> said = statements();
-        assertThat(said).containsOnlyOnce("COMMIT").endsWith("COMMIT");
+    /** Cuts the connection at the COMMIT, and checks that the operation reports an unknown commit and does not retry automatically. */
+    private static void loseTheCommit(PreparedCall call, Cut cut) {
+        proxy.cutAtNext("commit", cut);
+        assertThatThrownBy(() -> call.run().apply(proxied)).isInstanceOf(CommitUnknownException.class);
+        assertThat(proxy.hasLostResponse()).isEqualTo(cut == Cut.AFTER_STATEMENT);
+        List<String> sent = statements();
+        assertThat(sent).containsOnlyOnce("COMMIT").endsWith("COMMIT");
     }
 
-    // Ignores the pool's set-up of the replacement connection.
+    // Ignores the statements with which the pool sets up the replacement connection.
     private static List<String> statements() {
-        return line.said().stream().map(Spoken::name).flatMap(Optional::stream).toList();
+        return proxy.statements().stream()
+                .map(StatementSummary::name)
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private static List<Object> rowsWithoutFault(Operation operation) {
-        Question twin = operation.prepared(store);
-        operation.assertFirst(twin.ask().apply(store));
+        PreparedCall twin = operation.prepared(store);
+        operation.assertFirstResult(twin.run().apply(store));
         return rows(twin);
     }
 
     /** The rows that the operations leave, without the values that differ between equivalent refunds. */
-    private static List<Object> rows(Question question) {
-        long id = question.jobId().getAsLong();
+    private static List<Object> rows(PreparedCall call) {
+        long id = call.jobId().getAsLong();
         RefundJobsRecord job = store.rows.job(id);
         PaymentsRecord payment = store.rows.paymentOf(id);
         return Arrays.asList(

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jooq.Table;
 
-/** Adds thousands of refunds of every kind, and the rows that go with them, by set-based statements. The balances are not kept. */
+/** Bulk-inserts thousands of refunds of every kind, with their related rows. Does not maintain the payments' balances. */
 record ManyRows(StoreFixture store) {
 
-    /** A kind of refund: the columns that make it so, and their values. {@code name} is unique. */
+    /** A kind of refund, defined by some columns and their values. {@code name} is unique. */
     private record Kind(String name, String columns, String values) {}
 
     private static final Kind SUCCEEDED =
@@ -76,8 +76,9 @@ record ManyRows(StoreFixture store) {
             SELECT 'ann', 'request_refund', caller, operation_key, created_at @jobs AND waits_for = 'held_approval'""");
 
     /**
-     * Adds {@code common} succeeded refunds, then {@code rarer} of each other kind, and last {@code common} in review and as many queued. A refund's key and
-     * its payment's id are like {@code approval-a-7}, where {@code a} is the {@code batch}. Each count is at most a million.
+     * Adds {@code common} succeeded refunds, then {@code rarer} refunds of each rare kind, then {@code common} refunds in review and as
+     * many queued ones. Keys and payment IDs look like {@code approval-a-7}, where {@code a} is the {@code batch}. Each count is at most a
+     * million.
      */
     void add(String batch, int common, int rarer) {
         long before = store.transactions.read(sql ->

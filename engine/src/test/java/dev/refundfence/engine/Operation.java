@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Every store operation that commits, with its first result and its result when repeated. A caller that lost the
+ * Every engine operation that commits, with its first result and its result when it is repeated. Code that retries after losing the
  * response to a COMMIT relies on both.
  */
 enum Operation {
@@ -37,8 +37,8 @@ enum Operation {
     CLAIM("claimed", "claimed"),
     TAKE_OVER("claimed", "claimed"),
     BEGIN_CALL("begun", "already_sent"),
-    RECEIPT("in_time", "duplicate"),
-    HEARD("in_time", "in_time"),
+    STORE_RESPONSE("in_time", "duplicate"),
+    STORE_NOT_SENT("in_time", "in_time"),
     COMPLETE("applied", "already_applied"),
     RESCHEDULE("applied", "already_applied"),
     FAIL("applied", "already_applied"),
@@ -46,19 +46,19 @@ enum Operation {
     CANCEL("cancelled", "cancelled"),
     PROPOSE("awaiting_approval", "awaiting_approval"),
     APPROVE("applied", "already_applied"),
-    APPLY_ALONE("applied", "already_applied"),
+    APPLY_WITHOUT_APPROVAL("applied", "already_applied"),
     REOPEN("matched", "duplicate"),
     RETURN("matched", "duplicate"),
     PAID_AFTER_FAILURE("matched", "duplicate");
 
     /**
-     * An operation that is ready to run, any number of times and on any store over the same tables.
+     * An operation that is ready to run, any number of times and through any fixture that uses the same tables.
      *
-     * @param jobId the refund's id; read only after the refund exists
+     * @param jobId supplies the refund's ID, and is called only after the refund exists
      */
-    record Question(LongSupplier jobId, Function<StoreFixture, Object> ask) {
-        Question(long jobId, Function<StoreFixture, Object> ask) {
-            this(() -> jobId, ask);
+    record PreparedCall(LongSupplier jobId, Function<StoreFixture, Object> run) {
+        PreparedCall(long jobId, Function<StoreFixture, Object> run) {
+            this(() -> jobId, run);
         }
     }
 
@@ -71,15 +71,15 @@ enum Operation {
     }
 
     /** Prepares a new refund for this operation. */
-    Question prepared(StoreFixture store) {
+    PreparedCall prepared(StoreFixture store) {
         return switch (this) {
             case REGISTER -> register(store);
             case ACCEPT -> accept(store);
             case CLAIM -> claim(store);
             case TAKE_OVER -> takeOver(store);
             case BEGIN_CALL -> beginCall(store);
-            case RECEIPT -> receipt(store);
-            case HEARD -> heard(store);
+            case STORE_RESPONSE -> successResponse(store);
+            case STORE_NOT_SENT -> storeNotSent(store);
             case COMPLETE -> write(store, new Succeeded("pr-" + UUID.randomUUID()));
             case RESCHEDULE -> write(store, new Unknown("http_500"));
             case FAIL -> write(store, new Declined("card_gone"));
@@ -87,123 +87,123 @@ enum Operation {
             case CANCEL -> cancel(store);
             case PROPOSE -> propose(store);
             case APPROVE -> approve(store);
-            case APPLY_ALONE -> proposal(store, Resolution.LOOK_UP_AGAIN);
+            case APPLY_WITHOUT_APPROVAL -> proposal(store, Resolution.LOOK_UP_AGAIN);
             case REOPEN -> success(store, store.inReview().jobId(), false);
             case RETURN -> returned(store);
             case PAID_AFTER_FAILURE -> success(store, store.closedAsFailed().jobId(), true);
         };
     }
 
-    void assertFirst(Object answer) {
-        assertThat(AnswerWord.of(answer)).isEqualTo(first);
+    void assertFirstResult(Object result) {
+        assertThat(ResultCode.of(result)).isEqualTo(first);
     }
 
-    void assertAgain(Object answer) {
-        assertThat(AnswerWord.of(answer)).isEqualTo(again);
+    void assertRepeatedResult(Object result) {
+        assertThat(ResultCode.of(result)).isEqualTo(again);
     }
 
-    private static Question register(StoreFixture store) {
+    private static PreparedCall register(StoreFixture store) {
         String id = "pay-" + UUID.randomUUID();
         Payment payment = new Payment(
                 StoreFixture.SHOP,
                 id,
                 new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + id),
                 new Money(10_000, "EUR"));
-        return new Question(() -> store.accepted(id), asked -> asked.paymentIntake.register(payment));
+        return new PreparedCall(() -> store.accepted(id), fixture -> fixture.paymentIntake.register(payment));
     }
 
-    private static Question accept(StoreFixture store) {
+    private static PreparedCall accept(StoreFixture store) {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        return new Question(() -> store.rows.jobId(request.key()), asked -> asked.acceptances.accept(request));
+        return new PreparedCall(() -> store.rows.jobId(request.key()), fixture -> fixture.refundIntake.accept(request));
     }
 
-    private static Question claim(StoreFixture store) {
+    private static PreparedCall claim(StoreFixture store) {
         return claimOf(store, store.accepted());
     }
 
-    private static Question takeOver(StoreFixture store) {
-        long job = store.sending().jobId();
-        store.rows.leaseIsOver(job);
+    private static PreparedCall takeOver(StoreFixture store) {
+        long job = store.newStartedSend().jobId();
+        store.rows.expireLease(job);
         return claimOf(store, job);
     }
 
-    private static Question claimOf(StoreFixture store, long job) {
+    private static PreparedCall claimOf(StoreFixture store, long job) {
         UUID claimId = UUID.randomUUID();
-        return new Question(job, asked -> asked.claims.claim(store.rows.key(job), claimId, null));
+        return new PreparedCall(job, fixture -> fixture.claims.claim(store.rows.key(job), claimId, null));
     }
 
-    private static Question beginCall(StoreFixture store) {
-        Fence fence = store.held();
-        return new Question(fence.jobId(), asked -> asked.begin(fence, NextAction.SEND));
+    private static PreparedCall beginCall(StoreFixture store) {
+        Fence fence = store.newClaim();
+        return new PreparedCall(fence.jobId(), fixture -> fixture.begin(fence, NextAction.SEND));
     }
 
-    private static Question receipt(StoreFixture store) {
-        Fence fence = store.sending();
-        CallResult receipt = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        return new Question(fence.jobId(), asked -> asked.calls.store(receipt));
+    private static PreparedCall successResponse(StoreFixture store) {
+        Fence fence = store.newStartedSend();
+        CallResult successResponse = store.callResult(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        return new PreparedCall(fence.jobId(), fixture -> fixture.calls.store(successResponse));
     }
 
-    private static Question heard(StoreFixture store) {
-        Fence fence = store.sending();
-        CallResult silence = new CallResult(
+    private static PreparedCall storeNotSent(StoreFixture store) {
+        Fence fence = store.newStartedSend();
+        CallResult notSent = new CallResult(
                 store.rows.key(fence.jobId()),
                 fence,
                 NextAction.SEND,
                 new ProviderOutcome.NotSent("connection refused"),
                 null);
-        return new Question(fence.jobId(), asked -> asked.calls.store(silence));
+        return new PreparedCall(fence.jobId(), fixture -> fixture.calls.store(notSent));
     }
 
-    private static Question write(StoreFixture store, ProviderOutcome heard) {
-        Fence fence = store.sending();
-        store.answered(fence, NextAction.SEND, heard);
-        return new Question(fence.jobId(), asked -> asked.writes.write(fence));
+    private static PreparedCall write(StoreFixture store, ProviderOutcome outcome) {
+        Fence fence = store.newStartedSend();
+        store.storeResponse(fence, NextAction.SEND, outcome);
+        return new PreparedCall(fence.jobId(), fixture -> fixture.writes.write(fence));
     }
 
-    private static Question cancel(StoreFixture store) {
+    private static PreparedCall cancel(StoreFixture store) {
         long job = store.accepted();
         RefundKey key = store.rows.key(job);
-        return new Question(job, asked -> asked.cancels.cancel(key));
+        return new PreparedCall(job, fixture -> fixture.cancels.cancel(key));
     }
 
-    private static Question propose(StoreFixture store) {
+    private static PreparedCall propose(StoreFixture store) {
         return proposal(store, Resolution.SEND_AGAIN);
     }
 
-    private static Question approve(StoreFixture store) {
-        Question proposal = propose(store);
-        long id = ((ResolutionResult.AwaitingApproval) proposal.ask().apply(store)).id();
+    private static PreparedCall approve(StoreFixture store) {
+        PreparedCall proposal = propose(store);
+        long id = ((ResolutionResult.AwaitingApproval) proposal.run().apply(store)).id();
         String effect = new Reviews(store.transactions)
                 .proposals(List.of(id))
                 .getFirst()
                 .effect();
-        return new Question(
+        return new PreparedCall(
                 proposal.jobId(),
-                asked -> asked.resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE));
+                fixture -> fixture.resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE));
     }
 
-    private static Question proposal(StoreFixture store, Resolution resolution) {
+    private static PreparedCall proposal(StoreFixture store, Resolution resolution) {
         long job = store.inReview().jobId();
         Proposal proposal = store.proposal(job, resolution, Proposal.Details.NONE);
-        return new Question(job, asked -> asked.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE));
+        return new PreparedCall(job, fixture -> fixture.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE));
     }
 
-    private static Question returned(StoreFixture store) {
+    private static PreparedCall returned(StoreFixture store) {
         long job = store.closedAsSucceeded().jobId();
         return webhook(store, job, new ProviderOutcome.Failed("pr-" + job, "account_closed"), true);
     }
 
-    private static Question success(StoreFixture store, long job, boolean proof) {
+    private static PreparedCall success(StoreFixture store, long job, boolean proof) {
         return webhook(store, job, new Succeeded("pr-" + job), proof);
     }
 
-    private static Question webhook(StoreFixture store, long job, ProviderOutcome says, boolean proof) {
+    private static PreparedCall webhook(StoreFixture store, long job, ProviderOutcome outcome, boolean proof) {
         ProviderEvent event = new ProviderEvent(
                 "event-" + job,
                 new ProviderEvent.RefundRef(store.rows.job(job).getProviderKey(), null),
-                send -> says,
+                send -> outcome,
                 new Response("OK", null, "{}"));
         var source = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
-        return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(source, event));
+        return new PreparedCall(job, fixture -> new EvidenceInbox(fixture.transactions).store(source, event));
     }
 }

@@ -15,21 +15,21 @@ import java.util.UUID;
 public final class Reports {
     private Reports() {}
 
-    /** The origin of an account's webhooks, at a provider whose failures are final. */
+    /** The origin of an account's webhooks, for a provider whose failures are final. */
     public static Origin webhooks(String provider, String account, boolean areProof) {
         return new Origin(
                 provider, account, ReportSource.EVENT, areProof ? Origin.Grade.PROOF : Origin.Grade.HINT, true);
     }
 
-    public static void hint(StoreFixture store, ReportedRefund told) {
-        deliver(store, null, told, false);
+    public static void hint(StoreFixture store, ReportedRefund reported) {
+        deliver(store, null, reported, false);
     }
 
-    public static void prove(StoreFixture store, ReportedRefund told) {
-        deliver(store, null, told, true);
+    public static void prove(StoreFixture store, ReportedRefund reported) {
+        deliver(store, null, reported, true);
     }
 
-    /** Proves that support has refunded this much of the payment in the provider's dashboard. Returns the provider's id of that refund. */
+    /** Stores proof that support refunded this amount in the provider's dashboard. Returns that refund's provider refund ID. */
     public static String dashboardRefund(StoreFixture store, String paymentId, long amountMinor) {
         String id = "dashboard-" + UUID.randomUUID();
         var amount = new Money(amountMinor, "EUR");
@@ -45,14 +45,14 @@ public final class Reports {
                 .store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), dispute);
     }
 
-    /** {@code providerKey}: our idempotency key, if the webhook has it; may be null. */
-    public static void deliver(StoreFixture store, String providerKey, ReportedRefund told, boolean proof) {
+    /** Stores a webhook. {@code providerKey} is our idempotency key, or null if the webhook does not include it. */
+    public static void deliver(StoreFixture store, String providerKey, ReportedRefund reported, boolean proof) {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
-                new ProviderEvent.RefundRef(providerKey, told.providerRefundId()),
-                send -> told.outcome(),
-                new Response(told.status().word(), told.amount(), "{}"),
-                told);
+                new ProviderEvent.RefundRef(providerKey, reported.providerRefundId()),
+                send -> reported.outcome(),
+                new Response(reported.status().word(), reported.amount(), "{}"),
+                reported);
         new EvidenceInbox(store.transactions).store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 }

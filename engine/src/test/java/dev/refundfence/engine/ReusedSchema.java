@@ -12,15 +12,15 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jooq.impl.DSL;
 
-/** A migrated schema and its pool, for one test class at a time. Emptying is much cheaper than migrating and connecting again. */
+/** A migrated schema and its connection pool, used by one test class at a time. Emptying the tables is much faster than migrating again. */
 record ReusedSchema(SchemaAccess access, HikariDataSource pool) {
 
-    // A test runs nearly all of the store's statements on one connection.
+    // A test runs nearly all of the engine's statements on one connection, so it needs a large statement cache.
     private static final String LARGE_CACHE = "&prepStmtCacheSize=256";
 
     private static final Queue<ReusedSchema> SPARE = new ConcurrentLinkedQueue<>();
 
-    /** With the tables as a migration leaves them. */
+    /** Returns a schema whose tables are as empty as after a migration. */
     static ReusedSchema take() {
         ReusedSchema spare = SPARE.poll();
         if (spare != null) {
@@ -32,7 +32,7 @@ record ReusedSchema(SchemaAccess access, HikariDataSource pool) {
         return new ReusedSchema(access, Databases.pool(login, "tests", StoreFixture.CONNECTIONS));
     }
 
-    void giveBack() {
+    void release() {
         // A failed test may have left a transaction open.
         if (pool.getHikariPoolMXBean().getActiveConnections() == 0) {
             SPARE.add(this);

@@ -34,7 +34,7 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads rows, and simulates the passing of time by changing them. */
+/** Reads rows for assertions, and simulates the passing of time by changing timestamps. */
 public final class Rows {
     private final Transactions transactions;
     private final Map<Long, RefundKey> keys = new ConcurrentHashMap<>();
@@ -75,7 +75,7 @@ public final class Rows {
                 REFUND_ATTEMPTS, REFUND_ATTEMPTS.CLAIM_ID.eq(fence.claimId().toString())));
     }
 
-    /** All claims of a refund that were ever given, oldest first. */
+    /** All claims that were ever granted for a refund, oldest first. */
     public List<RefundAttemptsRecord> attempts(long jobId) {
         return transactions.read(sql -> sql.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
@@ -91,7 +91,7 @@ public final class Rows {
                 .fetch());
     }
 
-    /** How many rows this session has read so far, of tables and indexes; for a pool of one connection. */
+    /** How many table and index rows this session has read so far. Meaningful only for a pool with one connection. */
     public long rowsRead() {
         return transactions.read(sql -> sql.fetch("SHOW SESSION STATUS LIKE 'Handler_read%'").stream()
                 .mapToLong(counter -> Long.parseLong(counter.get(1, String.class)))
@@ -130,11 +130,11 @@ public final class Rows {
     public List<String> observations(long jobId) {
         return history(jobId).observations().stream()
                 .sorted(Comparator.comparing(Observation::id))
-                .map(heard -> "%s %s %s"
+                .map(observation -> "%s %s %s"
                         .formatted(
-                                heard.kind().word(),
-                                heard.attempt(),
-                                heard.outcome().word()))
+                                observation.kind().word(),
+                                observation.attempt(),
+                                observation.outcome().word()))
                 .toList();
     }
 
@@ -145,7 +145,7 @@ public final class Rows {
         return lane;
     }
 
-    /** The account's outflows whose lookup is due, the newest first. */
+    /** The IDs of the account's outflows whose lookup is due, newest first. */
     public List<Long> dueOutflows(String provider, String account) {
         return transactions.read(sql -> sql.select(OUTFLOWS.ID)
                 .from(OUTFLOWS)
@@ -155,7 +155,7 @@ public final class Rows {
                 .fetch(OUTFLOWS.ID));
     }
 
-    /** The caller and the id of each of the account's payments whose read is due. */
+    /** The caller and the payment ID of each of the account's payments that is due to be read. */
     public List<Map.Entry<String, String>> dueReads(String provider, String account) {
         return transactions.read(sql -> sql.select(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID)
                 .from(PAYMENTS)
@@ -164,28 +164,28 @@ public final class Rows {
                 .fetch(row -> Map.entry(row.value1(), row.value2())));
     }
 
-    public void leaseIsOver(long jobId) {
+    public void expireLease(long jobId) {
         changeTime(jobId, REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) - INTERVAL 1 SECOND");
     }
 
-    /** {@code ago}: as in INTERVAL. */
-    public void sendsWereBegun(long jobId, String ago) {
+    /** Backdates all of the refund's sends. {@code ago} is a SQL interval, such as {@code 2 HOUR}. */
+    public void backdateSends(long jobId, String ago) {
         execute("UPDATE refund_attempts SET called_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
                 + " WHERE kind = 'send' AND called_at IS NOT NULL AND job_id = " + jobId);
         execute("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
                 + " WHERE first_sent_at IS NOT NULL AND id = " + jobId);
     }
 
-    /** Time goes by for that refund, and its next claim is due; {@code time}: as in INTERVAL. */
-    public void goesBy(long jobId, String time) {
+    /** Simulates the passing of time for this refund, and makes it due. {@code time} is a SQL interval, such as {@code 2 HOUR}. */
+    public void advanceTime(long jobId, String time) {
         execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL " + time
                 + ", called_at = called_at - INTERVAL " + time + " WHERE job_id = " + jobId);
         execute("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL " + time
                 + ", waiting_since = waiting_since - INTERVAL " + time + " WHERE id = " + jobId);
-        isDue(jobId);
+        makeDue(jobId);
     }
 
-    /** The ids of the unread observations. */
+    /** The IDs of the observations that no worker has evaluated yet. */
     public List<Long> unread(long jobId) {
         return transactions.read(sql -> sql.select(UNREAD_EVIDENCE.OBSERVATION_ID)
                 .from(UNREAD_EVIDENCE)
@@ -194,13 +194,13 @@ public final class Rows {
                 .fetch(UNREAD_EVIDENCE.OBSERVATION_ID));
     }
 
-    /** The provider's refund of that id, which must have been reported. */
+    /** The outflow with this provider refund ID, which must exist. */
     public OutflowsRecord outflow(String reference) {
         return transactions.read(sql -> sql.fetchSingle(OUTFLOWS, OUTFLOWS.REFERENCE.eq(reference)));
     }
 
-    /** How many outflows this refund is booked as. */
-    public int bookings(long jobId) {
+    /** How many outflows are recorded as the payout of this refund. */
+    public int payoutCount(long jobId) {
         return transactions.read(
                 sql -> sql.fetchCount(OUTFLOWS, OUTFLOWS.JOB_ID.eq(jobId), OUTFLOWS.BOOKED_AT.isNotNull()));
     }
@@ -214,20 +214,20 @@ public final class Rows {
                 .fetch(row -> row.value1().word()));
     }
 
-    /** Makes the hints about the payment's outflows older; {@code time}: as in INTERVAL. */
-    public void hintsAge(String paymentId, String time) {
+    /** Backdates the unconfirmed reports about the payment's outflows. {@code time} is a SQL interval, such as {@code 2 HOUR}. */
+    public void backdateHints(String paymentId, String time) {
         execute("UPDATE outflows SET hinted_at = hinted_at - INTERVAL " + time
                 + " WHERE '" + paymentId
                 + "' IN (payment_id, provider_account)");
     }
 
     /** Makes the refund due, also for the dispatcher. An admission keeps its deadline. */
-    public void isDue(long jobId) {
+    public void makeDue(long jobId) {
         execute("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND,"
                 + " wake_at = IF(lane = 'admitted', wake_at, NULL) WHERE id = " + jobId);
     }
 
-    /** {@code expression}: SQL of a time. */
+    /** Sets a time column of the refund to a SQL expression. */
     public void changeTime(long jobId, Field<?> column, String expression) {
         execute("UPDATE refund_jobs SET " + column.getName() + " = " + expression + " WHERE id = " + jobId);
     }
@@ -250,8 +250,8 @@ public final class Rows {
         execute("UPDATE provider_controls SET sends_paused = FALSE");
     }
 
-    /** A fence of that row that was never given. */
-    public static Fence foreign(Fence fence) {
+    /** Returns a fence for the same refund and attempt, with a claim ID that was never issued. */
+    public static Fence withUnknownClaimId(Fence fence) {
         return new Fence(fence.jobId(), fence.attempt(), UUID.randomUUID());
     }
 

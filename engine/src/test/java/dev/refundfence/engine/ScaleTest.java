@@ -18,7 +18,7 @@ import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundFilter.Ids;
 import dev.refundfence.engine.report.RefundQueries;
@@ -45,8 +45,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * No page, gauge, periodic task or step of a refund reads more rows because more refunds wait or have ended. The first size already
- * reaches every limit at which counting stops. {@code -Dscale.more=10000} makes the second size more than 100,000 open refunds.
+ * Checks that no page, gauge, periodic task or refund step reads more rows as the number of refunds grows. The first measurement already
+ * has enough refunds to reach every limit at which counting stops. With {@code -Dscale.more=10000}, the second measurement has more than
+ * 100,000 open refunds.
  */
 @Tag("service")
 @Tag("slow")
@@ -54,15 +55,15 @@ class ScaleTest {
 
     private static final int MORE_OF_EACH_KIND = Integer.getInteger("scale.more", 1_000);
 
-    // The measured steps of a refund leave a few rows behind, which later reads meet.
+    // The measured refund steps add a few rows, which later reads then see.
     private static final int TOLERATED_ROWS = 100;
 
     private static final int PAGE = 50;
 
     static StoreFixture store;
-    static MysqlLine line;
+    static MysqlProxy proxy;
 
-    /** Has one connection, whose counters tell how many rows were read. */
+    /** Uses a single connection, whose session counters show how many rows were read. */
     static StoreFixture counted;
 
     static Map<String, Long> first;
@@ -73,8 +74,8 @@ class ScaleTest {
     static void measureAtTwoSizes() {
         store = StoreFixture.on(DatabaseServer.shared());
         new DatabaseChecks(store.transactions, store.login()).run();
-        line = new MysqlLine(store.server.hostAndPort());
-        counted = store.over(line);
+        proxy = new MysqlProxy(store.server.hostAndPort());
+        counted = store.over(proxy);
         new ManyRows(store).add("a", 10_100, 1_100);
         first = rowsRead();
         new ManyRows(store).add("b", MORE_OF_EACH_KIND, MORE_OF_EACH_KIND);
@@ -84,12 +85,12 @@ class ScaleTest {
     @AfterAll
     static void close() {
         counted.close();
-        line.close();
+        proxy.close();
         store.close();
     }
 
     private static Map<String, Long> rowsRead() {
-        // So that the dispatcher has as much room as the first time.
+        // Gives the dispatcher as much capacity as in the first measurement.
         store.asOwner("UPDATE refund_jobs SET lane = 'single', wake_at = NULL WHERE lane = 'admitted'");
         store.asOwner("DELETE FROM provider_rate_limits");
         store.asOwner("INSERT IGNORE INTO metadata_index SELECT id, '%s', created_at FROM refund_jobs"
@@ -150,7 +151,7 @@ class ScaleTest {
         lists.put("reviews of a rare reason", () -> work.awaitingDecision("fix_and_resend", null, null, PAGE));
         lists.put("recent orphans", () -> reviews.recentOrphans(PAGE));
         lists.put("waiting events", () -> events.waiting(null, PAGE));
-        lists.put("dead events", () -> events.dead(null, PAGE));
+        lists.put("dead events", () -> events.undeliverable(null, PAGE));
         Map.of(
                         "all", ofShop(Set.of(), null, Ids.ANY),
                         "state", ofShop(Set.of(RefundState.FAILED), null, Ids.ANY),
@@ -182,20 +183,20 @@ class ScaleTest {
                         .admitDueWork());
 
         tasks.put("event relay", () -> outbox.takeDue(SHOP, PAGE, Duration.ofHours(1)));
-        tasks.put("expiry", new PersonalContent(transactions, Duration.ofDays(540))::eraseNextExpired);
+        tasks.put("expiry", new PersonalDataEraser(transactions, Duration.ofDays(540))::eraseNextExpired);
         tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
         return tasks;
     }
 
     private static void oneRefund() {
-        Fence fence = counted.sending();
-        counted.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        counted.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
+        Fence fence = counted.newStartedSend();
+        counted.storeResponse(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        counted.storeWebhook(fence.jobId(), ProviderEvent.CHANGED, false);
         counted.writes.write(fence);
     }
 
     @Test
-    void nothing_reads_more_rows_because_there_are_more_refunds() {
+    void rows_read_do_not_grow_with_refund_count() {
         List<String> growing = new ArrayList<>();
         first.forEach((name, rows) -> {
             String text = String.format(Locale.ROOT, "%,9d rows, then %,9d: %s", rows, second.get(name), name);
@@ -208,7 +209,7 @@ class ScaleTest {
     }
 
     @Test
-    void sends_are_counted_behind_a_backlog() {
+    void hourly_send_count_works_with_large_backlog() {
         assertThat(new BacklogCounts(store.transactions)
                         .callsByHour().stream()
                                 .mapToInt(BacklogCounts.HourlyCalls::sent)
@@ -217,7 +218,7 @@ class ScaleTest {
     }
 
     @Test
-    void rare_reason_is_not_hidden_by_thousands_of_older_entries() {
+    void backlog_does_not_hide_rare_review_reason() {
         store.asOwner(
                 "UPDATE refund_jobs SET review_reason = 'fix_and_resend', waits_for = 'review_fix_and_resend' WHERE operation_key = 'unknown-b-999'");
 
@@ -227,7 +228,7 @@ class ScaleTest {
     }
 
     @Test
-    void pages_of_the_api_go_on_beyond_what_is_counted() {
+    void api_pagination_continues_past_the_count_limit() {
         assertThat(List.of(listed("insufficient_balance"), listed(Reviews.HELD_APPROVAL)))
                 .containsOnly(1_100 + MORE_OF_EACH_KIND);
     }
@@ -245,7 +246,7 @@ class ScaleTest {
     }
 
     @Test
-    void first_page_of_orphans_reaches_one_behind_thousands_of_explained_ones() {
+    void dismissed_events_do_not_hide_unmatched_event() {
         store.asOwner("DELETE FROM dismissed_orphans WHERE observation_id ="
                 + " (SELECT id FROM provider_observations WHERE dedup_key = 'succeeded-b-999')");
 
@@ -253,7 +254,7 @@ class ScaleTest {
     }
 
     @Test
-    void periodic_tasks_reach_the_far_end_of_a_backlog() {
+    void event_matching_reaches_end_of_large_backlog() {
         store.asOwner(
                 "UPDATE refund_jobs SET provider_refund_id = (SELECT provider_refund_id FROM provider_observations"
                         + " WHERE dedup_key = 'succeeded-a-0') WHERE operation_key = 'pending-a-0'");

@@ -24,11 +24,11 @@ import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.review.OperatorPermissions;
@@ -76,7 +76,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 
-/** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
+/**
+ * A migrated schema, the engine's services on top of it, and shortcuts that bring a refund into a given state. The services connect as the
+ * application's database user.
+ */
 public final class StoreFixture implements AutoCloseable {
     public static final Caller SHOP = new Caller("shop");
     public static final String LEDGER = "ledger";
@@ -90,13 +93,14 @@ public final class StoreFixture implements AutoCloseable {
             new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
             new Capabilities(false, true, Map.of("TWD", 0)));
 
-    /** So long that a slow machine rejects no call. */
+    /** Long enough that no call is rejected as stalled on a slow machine. */
     public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
 
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
 
-    /** Acting alone is on, so that every attack on four eyes also tries to get under its limit: 1.00 EUR of a payment. */
-    public static final AloneLimits ALONE = new AloneLimits(Map.of("EUR", 100L), Map.of("EUR", Money.MAX_MINOR));
+    /** Operators may decide up to 1.00 EUR per payment without a second approval, so tests of the approval rules also cover that limit. */
+    public static final SingleOperatorLimits ALONE =
+            new SingleOperatorLimits(Map.of("EUR", 100L), Map.of("EUR", Money.MAX_MINOR));
 
     public static final OperatorPermissions STAFF =
             staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), ALONE);
@@ -114,7 +118,7 @@ public final class StoreFixture implements AutoCloseable {
     public final Payments payments;
     public final PaymentIntake paymentIntake;
     public final DisputeInbox disputes;
-    public final RefundIntake acceptances;
+    public final RefundIntake refundIntake;
     public final Claims claims;
     public final FencedCalls calls;
     public final ClosingSteps writes;
@@ -132,7 +136,7 @@ public final class StoreFixture implements AutoCloseable {
         payments = new Payments(transactions);
         paymentIntake = new PaymentIntake(transactions);
         disputes = new DisputeInbox(transactions);
-        acceptances = intake(transactions, StoreFixture::contract);
+        refundIntake = intake(transactions, StoreFixture::contract);
         claims = claims(Duration.ofSeconds(30));
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
         writes = new ClosingSteps(transactions, "worker-1", StoreFixture::contract);
@@ -141,11 +145,14 @@ public final class StoreFixture implements AutoCloseable {
                 transactions, StoreFixture::contract, StoreFixture::fullyCaptured, STAFF, new DailyLimits(Map.of()));
     }
 
-    /** Over empty tables. A test that changes tables, rights or sessions takes {@link #on} instead: schema and pool are used again after {@link #close}. */
+    /**
+     * Returns a fixture with empty tables. Its schema and pool are reused after {@link #close}, so a test that changes tables, privileges
+     * or sessions must use {@link #on} instead.
+     */
     public static StoreFixture shared() {
         ReusedSchema schema = ReusedSchema.take();
         StoreFixture store = new StoreFixture(DatabaseServer.shared(), schema.access(), schema.pool());
-        store.close = schema::giveBack;
+        store.close = schema::release;
         return store;
     }
 
@@ -163,17 +170,20 @@ public final class StoreFixture implements AutoCloseable {
         return access;
     }
 
-    /** The same tables through that proxy, with a single connection, so that the cut hits the operation under test. */
-    public StoreFixture over(MysqlLine line) {
-        return new StoreFixture(server, access, Databases.pool(line.through(login()), "line", 1));
+    /**
+     * Returns a fixture for the same tables that connects through the proxy. It has a single connection, so a cut hits the operation under
+     * test.
+     */
+    public StoreFixture over(MysqlProxy proxy) {
+        return new StoreFixture(server, access, Databases.pool(proxy.through(login()), "line", 1));
     }
 
-    /** Queues every refund. Without daily limits, and without approvals of callers' refunds. */
+    /** An intake that queues every refund, has no daily limits, and requires no approval for a caller's refunds. */
     public static RefundIntake intake(Transactions transactions, Function<String, ProviderContract> contracts) {
         return intake(transactions, contracts, new DailyLimits(Map.of()), Map.of());
     }
 
-    /** Queues every refund. */
+    /** An intake that queues every refund. */
     public static RefundIntake intake(
             Transactions transactions,
             Function<String, ProviderContract> contracts,
@@ -182,8 +192,9 @@ public final class StoreFixture implements AutoCloseable {
         return new RefundIntake(transactions, contracts, limits, approvalAbove, ALONE, null, request -> {});
     }
 
-    /** With fixed roles, by the name in any case. */
-    public static OperatorPermissions staff(Map<String, Set<OperatorPermissions.Role>> roles, AloneLimits alone) {
+    /** Permissions with fixed roles. Operator names are matched ignoring case. */
+    public static OperatorPermissions staff(
+            Map<String, Set<OperatorPermissions.Role>> roles, SingleOperatorLimits alone) {
         return new OperatorPermissions(
                 name -> roles.entrySet().stream()
                         .filter(entry -> entry.getKey().equalsIgnoreCase(name))
@@ -208,7 +219,7 @@ public final class StoreFixture implements AutoCloseable {
         return new DatabaseLogin(access.url(), access.user(), access.password());
     }
 
-    /** The commands of recovery mode for the ledger, with a detector of their own. */
+    /** The recovery mode commands for the ledger, with a new data loss detector. */
     public Recovery recovery() {
         return new Recovery(transactions, new DataLossDetector(transactions), Set.of(LEDGER));
     }
@@ -226,13 +237,13 @@ public final class StoreFixture implements AutoCloseable {
         return new Claims(transactions, new Claims.Holder("worker-1", any -> lease), StoreFixture::account);
     }
 
-    /** For the ledger, with a timeout that no slow machine outlasts. */
+    /** The dispatcher's admissions for the ledger, with a timeout that is long enough for any slow machine. */
     public static Admissions admissions(Transactions transactions, PermitBalances balances) {
         var ledger = new Admissions.Account(LEDGER, ACCOUNT, CONTRACT);
         return new Admissions(transactions, List.of(ledger), balances, Duration.ofHours(1), () -> true);
     }
 
-    /** A new payment of 100.00 EUR. */
+    /** Registers a new payment of 100.00 EUR, and returns its ID. */
     public String payment() {
         return payment(10_000, "EUR");
     }
@@ -253,7 +264,7 @@ public final class StoreFixture implements AutoCloseable {
                 new RefundKey(SHOP, new OperationKey(key)), paymentId, amount, ValidRefundRequest.Extras.NONE);
     }
 
-    /** Accepts a refund of 15.00 EUR and returns its id. */
+    /** Accepts a refund of 15.00 EUR, and returns its ID. */
     public long accepted() {
         return accepted(payment());
     }
@@ -261,12 +272,12 @@ public final class StoreFixture implements AutoCloseable {
     public long accepted(String paymentId) {
         ValidRefundRequest request = request(paymentId, 1_500);
         long jobId =
-                ((IntakeResult.Accepted) acceptances.accept(request)).refund().jobId();
+                ((IntakeResult.Accepted) refundIntake.accept(request)).refund().jobId();
         rows.remember(jobId, request.key());
         return jobId;
     }
 
-    /** Adds copies of a refund to its queue, due after it and in the order of their ids. They reserve nothing. */
+    /** Queues copies of a refund behind it, in the order of their IDs. The copies reserve no money. */
     public void queueCopiesOf(long jobId, int count) {
         rows.execute(
                 "INSERT INTO refund_jobs (caller, operation_key, request_hash, payment_id, provider, provider_account,"
@@ -287,27 +298,27 @@ public final class StoreFixture implements AutoCloseable {
         return claims.claim(rows.key(jobId), claimId, null);
     }
 
-    /** Claims it, for a send unless it was claimed before. */
+    /** Claims the refund, and returns the fence. The first claim of a refund is for a send. */
     public Fence claimed(long jobId) {
-        ClaimResult answer = claim(jobId);
-        return Objects.requireNonNull(answer.fence(), answer::toString);
+        ClaimResult result = claim(jobId);
+        return Objects.requireNonNull(result.fence(), result::toString);
     }
 
-    /** An accepted refund with its first claim. */
-    public Fence held() {
+    /** Accepts a new refund, and claims it for its first send. */
+    public Fence newClaim() {
         return claimed(accepted());
     }
 
-    /** An accepted refund whose first send was begun. */
-    public Fence sending() {
-        Fence fence = held();
+    /** Accepts and claims a new refund, and records that its first send has started. */
+    public Fence newStartedSend() {
+        Fence fence = newClaim();
         begin(fence, NextAction.SEND);
         return fence;
     }
 
-    /** Expires the lease and makes a new claim. */
-    public Fence takenOver(Fence lost) {
-        rows.leaseIsOver(lost.jobId());
+    /** Expires the claim's lease, and claims the refund again as another worker would. */
+    public Fence takeOver(Fence lost) {
+        rows.expireLease(lost.jobId());
         return claimed(lost.jobId());
     }
 
@@ -315,7 +326,7 @@ public final class StoreFixture implements AutoCloseable {
         return begin(calls, fence, kind);
     }
 
-    /** Begins the call as a worker does. If a send needs a payment read, the read finds nothing wrong. */
+    /** Runs begin-call as a worker does. If a send needs a read of the payment, that read finds nothing wrong. */
     public static BeginCallResult begin(FencedCalls calls, Fence fence, NextAction kind) {
         FencedCalls.PreparedRead prepared = kind == NextAction.SEND ? calls.prepareRead(fence) : null;
         return calls.begin(
@@ -333,19 +344,19 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** Stores the provider's response to this claim's call. */
-    public FencedCalls.StoreOutcome answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    public FencedCalls.StoreOutcome storeResponse(Fence fence, NextAction kind, ProviderOutcome outcome) {
         return calls.store(callResult(fence, kind, outcome));
     }
 
     /** Stores a call result without a response, which leaves no observation. */
-    public FencedCalls.StoreOutcome endedWithoutResponse(Fence fence, ProviderOutcome outcome) {
+    public FencedCalls.StoreOutcome storeResultWithoutResponse(Fence fence, ProviderOutcome outcome) {
         return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
-    /** Begins this claim's call, stores that response, and writes. */
-    public WriteResult conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    /** Runs begin-call, stores the given response, and ends the claim. */
+    public WriteResult callAndWrite(Fence fence, NextAction kind, ProviderOutcome outcome) {
         begin(fence, kind);
-        answered(fence, kind, outcome);
+        storeResponse(fence, kind, outcome);
         return writes.write(fence);
     }
 
@@ -354,19 +365,19 @@ public final class StoreFixture implements AutoCloseable {
         return writes.force(fence, decision);
     }
 
-    /** Takes a refund out of review, by a hint that says nothing about money. */
+    /** Takes a refund out of review, with a webhook that does not say whether it was paid. */
     public long reopened(long jobId) {
-        evidenceArrived(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
+        storeWebhook(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
         return jobId;
     }
 
-    /** Stores the proof that a booked refund was returned. */
+    /** Stores proof that a succeeded refund was returned. */
     public long returned(long jobId) {
-        evidenceArrived(jobId, new ProviderOutcome.Failed("pr-" + jobId, "account_closed"), true);
+        storeWebhook(jobId, new ProviderOutcome.Failed("pr-" + jobId, "account_closed"), true);
         return jobId;
     }
 
-    /** A refund in review whose send was begun long ago and never answered. The lookup of its second claim found nothing. */
+    /** Creates a refund that needs review. Its send started two hours ago and got no response, and a lookup found nothing. */
     public ExpectedVersion inReview() {
         return inReview(payment());
     }
@@ -374,35 +385,39 @@ public final class StoreFixture implements AutoCloseable {
     public ExpectedVersion inReview(String paymentId) {
         Fence sender = claimed(accepted(paymentId));
         begin(sender, NextAction.SEND);
-        rows.sendsWereBegun(sender.jobId(), "2 HOUR");
-        Fence asker = takenOver(sender);
-        begin(asker, NextAction.RECONCILE);
+        rows.backdateSends(sender.jobId(), "2 HOUR");
+        Fence successor = takeOver(sender);
+        begin(successor, NextAction.RECONCILE);
         calls.store(new CallResult(
-                rows.key(asker.jobId()), asker, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"), null));
-        return toReview(asker);
+                rows.key(successor.jobId()),
+                successor,
+                NextAction.RECONCILE,
+                new ProviderOutcome.NotFound("key"),
+                null));
+        return moveToReview(successor);
     }
 
-    public ExpectedVersion toReview(Fence fence) {
+    public ExpectedVersion moveToReview(Fence fence) {
         writes.forceReview(fence, ReviewReason.OUTCOME_UNKNOWN);
-        rows.sendsWereBegun(fence.jobId(), "2 HOUR");
+        rows.backdateSends(fence.jobId(), "2 HOUR");
         return seen(fence, RefundState.MANUAL_REVIEW);
     }
 
-    /** A refund that was sent and booked. */
+    /** Creates a refund that was sent and has succeeded. */
     public ExpectedVersion closedAsSucceeded() {
-        Fence fence = sending();
+        Fence fence = newStartedSend();
         write(fence, new Decision.Complete("pr-" + fence.jobId()));
         return seen(fence, RefundState.SUCCEEDED);
     }
 
-    /** A holder whose send was declined. A begun send can fail only after a stored decline. */
+    /** Creates a claimed refund whose send was declined. Once a send has started, the refund can fail only after a stored decline. */
     public Fence rejected() {
-        Fence fence = sending();
-        endedWithoutResponse(fence, new Declined("card_gone"));
+        Fence fence = newStartedSend();
+        storeResultWithoutResponse(fence, new Declined("card_gone"));
         return fence;
     }
 
-    /** A refund that was sent and rejected. */
+    /** Creates a refund that was sent, was declined and has failed. */
     public ExpectedVersion closedAsFailed() {
         Fence fence = rejected();
         write(fence, new Decision.Fail("card_gone"));
@@ -413,37 +428,37 @@ public final class StoreFixture implements AutoCloseable {
         return new ExpectedVersion(fence.jobId(), state, fence.attempt());
     }
 
-    /** Stores a webhook that has the refund's key. Returns the observation's id. */
-    public long evidenceArrived(long jobId, ProviderOutcome outcome, boolean isProof) {
+    /** Stores a webhook that includes the refund's idempotency key. Returns the observation's ID. */
+    public long storeWebhook(long jobId, ProviderOutcome outcome, boolean isProof) {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(rows.job(jobId).getProviderKey(), null),
                 send -> outcome,
                 new Response(outcome.word(), null, "{}"));
-        var answer = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, isProof), event);
-        return ((EvidenceInbox.InboxResult.Matched) answer).observationId();
+        var result = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, isProof), event);
+        return ((EvidenceInbox.InboxResult.Matched) result).observationId();
     }
 
     /** What an operator would see of this refund now. */
-    public ReviewState standing(long jobId) {
+    public ReviewState reviewState(long jobId) {
         return resolutions.reviewState(new Subject.OfRefund(rows.key(jobId)));
     }
 
-    /** Ann's proposal, on the refund as it stands now. */
+    /** A proposal by Ann, based on the refund's current state. */
     public Proposal proposal(long jobId, Resolution resolution, Proposal.Details details) {
         return new Proposal(
                 new Subject.OfRefund(rows.key(jobId)),
-                standing(jobId).version(),
+                reviewState(jobId).version(),
                 resolution,
                 details,
                 new Proposal.Justification("the dashboard", "seen there"),
                 "ann");
     }
 
-    /** Submits the proposal, and has Bob approve it if it waits for that. */
+    /** Submits the proposal, and has Bob approve it if it needs a second approval. */
     public ResolutionResult decide(Proposal proposal) {
-        ResolutionResult answer = resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE);
-        return answer instanceof ResolutionResult.AwaitingApproval(long id) ? approve(id, "bob") : answer;
+        ResolutionResult result = resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE);
+        return result instanceof ResolutionResult.AwaitingApproval(long id) ? approve(id, "bob") : result;
     }
 
     public ResolutionResult approve(long proposal, String approver) {
@@ -454,7 +469,7 @@ public final class StoreFixture implements AutoCloseable {
         return resolutions.approve(proposal, effect, approver, Resolutions.DecisionMode.SINGLE);
     }
 
-    /** For what the application's user may not do. */
+    /** Runs a statement as the schema's owner, for changes that the application's database user may not make. */
     public void asOwner(String statement) {
         DatabaseLogin migration = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         try (HikariDataSource owner = Databases.pool(migration, "time", 1)) {
@@ -481,7 +496,7 @@ public final class StoreFixture implements AutoCloseable {
         close = () -> {};
     }
 
-    /** Computes the payment's balance and cases anew, as after a change of its rows. */
+    /** Recomputes the payment's balance and cases, as the engine does after its rows change. */
     public static PaymentBooks recount(DSLContext sql, String caller, String paymentId) {
         LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
         payment.markForRecount();

@@ -11,7 +11,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.intake.AloneLimits;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -52,7 +52,7 @@ final class Desk {
 
     static final OperatorPermissions STAFF = StoreFixture.staff(
             Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)),
-            new AloneLimits(Map.of(Product.CURRENCY, Truth.ALONE_LIMIT), Product.THRESHOLDS));
+            new SingleOperatorLimits(Map.of(Product.CURRENCY, Truth.ALONE_LIMIT), Product.THRESHOLDS));
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {

@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A year of an ordinary shop at one provider, with the mix that docs/how-to/test.md publishes. Each payment is a scenario of its own. Most
+ * A year of an ordinary shop at one provider, with the mix of events that {@code Mix} draws. Each payment is a scenario of its own. Most
  * are the same scenario, and a scenario always ends alike, so each different one is played once and counts as often as it was drawn.
  *
  * @param refunds how many were requested

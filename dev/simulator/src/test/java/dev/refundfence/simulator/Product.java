@@ -474,10 +474,10 @@ class Product {
     Set<String> announcedExternalMoney() {
         Set<String> ids = new HashSet<>();
         stage.observe(
-                "SELECT type, payload FROM outbox_events WHERE type LIKE 'outside.%' ORDER BY id",
+                "SELECT type, payload FROM outbox_events WHERE type LIKE 'external.%' ORDER BY id",
                 row -> {
                     String id = Json.parse(row.getString(2)).string("reference");
-                    return row.getString(1).equals("outside.booked") ? ids.add(id) : ids.remove(id);
+                    return row.getString(1).equals("external.recorded") ? ids.add(id) : ids.remove(id);
                 });
         return ids;
     }
@@ -503,7 +503,7 @@ class Product {
             throw new IllegalStateException(unverifiable.why());
         }
         var source = Origin.ofWebhooks(PROVIDER, account(), gateway.contract());
-        new WebhookInbox(transactions).store(new WebhookInbox.Reading(source, read), List.of());
+        new WebhookInbox(transactions).store(new WebhookInbox.ParsedWebhook(source, read), List.of());
     }
 
     /** What the background work has planned, in one statement, because the simulator asks after every step. */
@@ -626,7 +626,7 @@ class Product {
                 step.verdict(),
                 verdict -> verdict == Verdict.SUPERSEDED ? WriteResult.SUPERSEDED : steps.write(step.fence(), verdict));
         // Any other result may go to a stalled worker, whose workflow has continued without it.
-        if (answer.result() == WriteResult.Result.APPLIED) {
+        if (answer.result() == WriteResult.Status.APPLIED) {
             workflowSees(answer.refund());
         }
     }

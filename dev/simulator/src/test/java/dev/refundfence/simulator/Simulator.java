@@ -1,6 +1,6 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.engine.Together;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.contracts.Archetype;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,7 @@ final class Simulator implements AutoCloseable {
     static <T, R> List<R> forEach(List<T> items, BiFunction<Simulator, T, R> work) {
         List<R> results = Collections.synchronizedList(new ArrayList<>(Collections.nCopies(items.size(), null)));
         AtomicInteger next = new AtomicInteger();
-        Together.run(Collections.nCopies(Integer.getInteger("simulator.threads", 2), () -> {
+        Concurrently.run(Collections.nCopies(Integer.getInteger("simulator.threads", 2), () -> {
             try (Simulator simulator = new Simulator(Product::new)) {
                 for (int i = next.getAndIncrement(); i < items.size(); i = next.getAndIncrement()) {
                     results.set(i, work.apply(simulator, items.get(i)));

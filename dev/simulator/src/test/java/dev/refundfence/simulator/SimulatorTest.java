@@ -26,7 +26,7 @@ class SimulatorTest {
     private static final Scenario STALLED_FOR_DAYS = Scenario.parse("stripe,stall:after_claim,ask:30,wait:2d");
 
     @Test
-    void stored_scenarios() throws IOException {
+    void stored_scenarios_violate_no_invariant() throws IOException {
         try (InputStream file = SimulatorTest.class.getResourceAsStream("scenarios.txt")) {
             List<Scenario> scenarios = new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -41,7 +41,7 @@ class SimulatorTest {
     }
 
     @Test
-    void dispute_won_before_registration_needs_nobody() {
+    void dispute_won_before_registration_needs_no_operator() {
         try (Simulator simulator = new Simulator(Product::new)) {
             Result result = simulator.play(Scenario.parse("adyen,dispute:30,wait:30d,end_dispute:won,ask:30"));
 
@@ -71,7 +71,7 @@ class SimulatorTest {
                 "stripe,stall:in_call,ask:30,cancel_workflow,wake | r1 sends=1 [SUCCEEDED]",
                 "stripe,crash:after_claim,ask:30,cancel_workflow | r1 sends=0 [CANCELLED]"
             })
-    void timeouts_resets_and_cancels(String scenario, String outcome) {
+    void refund_survives_timeouts_and_workflow_resets_and_cancels(String scenario, String outcome) {
         try (Simulator simulator = new Simulator(Product::new)) {
             Result result = simulator.play(Scenario.parse(scenario));
 
@@ -81,7 +81,7 @@ class SimulatorTest {
     }
 
     @Test
-    void single_refunds() throws IOException {
+    void single_refund_scenarios_violate_no_invariant() throws IOException {
         assertThat(Search.run(0, 80)).isEmpty();
     }
 
@@ -96,7 +96,7 @@ class SimulatorTest {
     }
 
     @Test
-    void shops_with_a_history() throws IOException {
+    void refund_history_scenarios_violate_no_invariant() throws IOException {
         assertThat(Search.run(-100, 50)).isEmpty();
     }
 
@@ -111,7 +111,7 @@ class SimulatorTest {
     }
 
     @Test
-    void batches() throws IOException {
+    void batch_scenarios_violate_no_invariant() throws IOException {
         assertThat(Search.run(Simulator.FIRST_BATCH_SEED, 30)).isEmpty();
     }
 
@@ -126,7 +126,7 @@ class SimulatorTest {
     }
 
     @Test
-    void sellers() throws IOException {
+    void marketplace_scenarios_violate_no_invariant() throws IOException {
         assertThat(Search.run(Simulator.FIRST_SELLER_SEED, 15)).isEmpty();
     }
 
@@ -140,7 +140,7 @@ class SimulatorTest {
     }
 
     @Test
-    void restores() throws IOException {
+    void database_restore_scenarios_violate_no_invariant() throws IOException {
         assertThat(Search.run(Simulator.FIRST_RESTORE_SEED, 20)).isEmpty();
     }
 
@@ -154,7 +154,7 @@ class SimulatorTest {
     }
 
     @Test
-    void short_year() {
+    void short_simulated_year_violates_no_invariant() {
         playYears(100);
     }
 

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  *     logs
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many lines have been checked
- * @param acceptedLines how many lines come before the first that has yet to become a refund
- * @param unhandledLines how many lines the batch has left unpaid and in the inbox. They are
- *     counted in the background, once no line waits for its turn
+ * @param acceptedLines how many lines, counted from the start of the file, have all been submitted or skipped
+ * @param unhandledLines how many lines the batch has left unpaid and in the inbox. They are counted in the background, once no line waits
+ *     for its turn
  * @param mayBeCheckedAgain whether the batch's state allows {@link Batches#checkAgain}
- * @param sourceId the batch whose unpaid lines this one has; null for an uploaded file
+ * @param sourceId the batch that this one was created from by checking its unpaid lines again; null for an uploaded file
  * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
  * @param digest a hash of the file and its sums. The request to start must repeat it, to show which preview was seen; null until the batch
  *     is checked

@@ -50,17 +50,18 @@ import org.jspecify.annotations.Nullable;
  */
 record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
 
-    // The refunds in flight must outlast the runner's pause of half a second, a step of each other batch, and the
-    // provider's response time. They can still be paid after a pause, so they should be few.
+    // Keep enough refunds in flight to stay busy during the runner's half-second sleep, one step of every other batch,
+    // and the provider's response time. Keep no more than that, because refunds in flight can still be paid after a
+    // pause.
     private static final double SECONDS_IN_FLIGHT = 4;
     private static final int MIN_IN_FLIGHT = 10;
     private static final int MAX_IN_FLIGHT = 1_000;
     private static final int LINES_PER_STEP = 50;
     private static final String PAYMENT_CORRECTED_MESSAGE =
-            "payment_id: its registration was corrected after the batch's check; upload the line again";
+            "payment_id: the payment was corrected after this batch was checked; upload the line again";
 
     private static final String IN_NEWER_FILE_MESSAGE =
-            "operation_key: a batch that was started later lists this key; see that batch for the result";
+            "operation_key: a more recently started batch also contains this key; see that batch for the result";
 
     private enum LineStep {
         DONE,
@@ -157,7 +158,10 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         return batch.getPause() == BatchPauseReason.DAILY_LIMIT ? Math.min(most, 1) : most;
     }
 
-    /** How many of the batch's refunds may be in flight at this provider. While it is paused or unreachable, none makes room. */
+    /**
+     * How many of the batch's refunds may be in flight at this provider. While the provider is paused or unreachable, no refund finishes,
+     * so no further lines are submitted.
+     */
     private int window(String provider) {
         double secondsPerRefund = providers.secondsPerRefundNow(provider);
         return secondsPerRefund == 0
@@ -248,8 +252,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     }
 
     /**
-     * The external money that the line has seen. The preview is out of date once any money has come back, because a new payout could take
-     * that money's place in the amount. The line has then seen nothing. The payment must be locked.
+     * Returns the external money that the line's approver saw in the preview. Returns zero if any money has been returned since then,
+     * because a new payout could have replaced the returned money without changing the total. The payment must be locked.
      */
     private long confirmedMinor(DSLContext sql, BatchVerdictsRecord checked) {
         long shownMinor = Objects.requireNonNullElse(checked.getSeenMinor(), 0L);

@@ -15,15 +15,15 @@ import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.AllThatIsLeft;
 import dev.refundfence.engine.books.rules.DuplicateRule;
+import dev.refundfence.engine.books.rules.RemainingBalance;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Transitions;
-import dev.refundfence.engine.intake.CaughtUp;
 import dev.refundfence.engine.intake.PaymentPreviews;
-import dev.refundfence.engine.intake.PaymentPreviews.Shown;
+import dev.refundfence.engine.intake.PaymentPreviews.FetchResult;
+import dev.refundfence.engine.intake.RefreshResult;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
@@ -61,19 +61,21 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one chunk of a batch's lines. It registers no payment and reserves no amount, so a wrong file leaves nothing
- * that would block the corrected one. The verdicts are committed together with the cursor
- * {@code batches.checked_lines}, and only if no other instance has moved that cursor meanwhile.
+ * Checks one chunk of a batch's lines. The check registers no payment and reserves no amount, so an incorrect file leaves nothing behind
+ * that could block the corrected file. The results are committed together with the cursor {@code batches.checked_lines}, and only if no
+ * other instance has moved that cursor.
  *
- * <p>For example, 100.00 were captured, and three lines ask for 30.00, for all that is left, and for 5.00. The second
- * line is resolved to 70.00, and the third is rejected. Used for one chunk, by one thread.
+ * <p>For example, a payment of 100.00 has three lines: 30.00, "all" and 5.00. The second line resolves to 70.00, and the third is rejected.
+ *
+ * <p>Each instance of this class checks one chunk, on one thread.
  */
 final class BatchCheck {
     private static final int LINES_PER_CHUNK = 500;
-    // Asking a provider about a payment is slow. A chunk ends after this time, so that progress shows and other batches
-    // are checked too. It is shorter than a runner's lease, or two instances would ask about the same payments.
+    // Fetching payments from a provider is slow. A chunk ends after this time, so that progress is visible and other
+    // batches get a turn. It must be shorter than a runner's lease, or two instances would fetch the same payments.
     private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(3);
-    // Some payments need further requests, one after the other. The answers for the lines after that time are lost.
+    // Some payments need several sequential requests. Results that were fetched for lines past this time limit are
+    // discarded.
     private static final Duration MAX_TIME_FOR_FURTHER_READS = Duration.ofSeconds(45);
     private static final Duration MIN_RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration RETRY_UNREADABLE_FOR = Duration.ofSeconds(30);
@@ -123,15 +125,15 @@ final class BatchCheck {
                         .flatMap(request -> Stream.ofNullable(request.payment()))
                         .map(payment -> payment.providerRef().providerPaymentId())
                         .toList());
-        Map<Integer, ProviderRef> paymentsToAsk = paymentsToAsk(lines, requests);
-        Map<ProviderRef, Shown> answers =
-                providers.payments().ask(new LinkedHashSet<>(paymentsToAsk.values()), MAX_CHUNK_TIME);
+        Map<Integer, ProviderRef> paymentsToFetch = paymentsToFetch(lines, requests);
+        Map<ProviderRef, FetchResult> answers =
+                providers.payments().fetchAll(new LinkedHashSet<>(paymentsToFetch.values()), MAX_CHUNK_TIME);
         long began = System.nanoTime();
         List<BatchVerdictsRecord> verdicts = new ArrayList<>();
         for (BatchLinesRecord line : lines) {
             BatchLine.Request request = requests.get(line.getLine());
-            ProviderRef asked = paymentsToAsk.get(line.getLine());
-            Shown shown = asked == null ? Shown.NOTHING : answers.get(asked);
+            ProviderRef asked = paymentsToFetch.get(line.getLine());
+            FetchResult shown = asked == null ? FetchResult.NOTHING : answers.get(asked);
             if (shown == null) {
                 break;
             }
@@ -143,14 +145,14 @@ final class BatchCheck {
             try {
                 checkLine(line, request, asked == null ? null : shown, verdict);
             } catch (RejectedException rejected) {
-                RegistrationResult.Rejected rejection = rejected.toAnswer();
+                RegistrationResult.Rejected rejection = rejected.toResult();
                 CheckedLine.markRejected(verdict, rejection.code().word(), rejection.message());
             }
             if (RejectionCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
                 if (!verdicts.isEmpty()) {
                     break;
                 }
-                if (!givesUpOnNextLine()) {
+                if (!shouldRejectNextLine()) {
                     noteWait(line, verdict);
                     return false;
                 }
@@ -164,7 +166,7 @@ final class BatchCheck {
         return !verdicts.isEmpty() && storeVerdicts(verdicts);
     }
 
-    /** A key is used up if its refund has ended unpaid. For a line that asks for all, it also is if it has paid a stated amount. */
+    /** A key is used up if its refund finished unpaid. For an "all" line, the key is also used up if it refunded a specific amount. */
     private Map<String, SuccessorKeys.Latest> findLatestKeys(Collection<BatchLine.Request> requests) {
         Map<String, Boolean> asksForAllByKey = requests.stream()
                 .collect(Collectors.toMap(
@@ -186,10 +188,10 @@ final class BatchCheck {
     }
 
     /**
-     * By line number, the payment to ask the provider for. A line that can pay nothing is left out, unless only the provider can tell which
-     * payment it names. So is a line whose payment an earlier line of this chunk brings.
+     * Returns the payments to fetch from the provider, by line number. It omits lines whose payment an earlier line of this chunk
+     * registers. It also omits lines that cannot be paid, unless only the provider can identify their payment.
      */
-    private Map<Integer, ProviderRef> paymentsToAsk(
+    private Map<Integer, ProviderRef> paymentsToFetch(
             List<BatchLinesRecord> lines, Map<Integer, BatchLine.Request> requests) {
         Map<Integer, ProviderRef> byLine = new LinkedHashMap<>();
         for (BatchLinesRecord line : lines) {
@@ -224,11 +226,11 @@ final class BatchCheck {
     }
 
     /**
-     * Whether to reject the next unchecked line, whose payment the provider has not shown. For example, PayPal answers 500 for one capture,
-     * again and again, and the other 99,999 lines must not wait for it. After ten such lines with no ready one between them, the provider is probably down, so
-     * the check waits however long that takes.
+     * Whether to reject the next line because its payment cannot be fetched. For example, if PayPal keeps returning 500 for one capture,
+     * the other 99,999 lines should not wait for it. After ten such lines with no valid line between them, the provider is probably down,
+     * so the check waits instead of rejecting more.
      */
-    private boolean givesUpOnNextLine() {
+    private boolean shouldRejectNextLine() {
         Field<Integer> lastReadyLine = DSL.select(DSL.coalesce(DSL.max(BATCH_VERDICTS.LINE), 0))
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.VERDICT.eq(LineVerdict.READY))
@@ -250,7 +252,8 @@ final class BatchCheck {
 
     /** Each pause before the next try is as long as the wait so far, within limits. */
     private void noteWait(BatchLinesRecord line, BatchVerdictsRecord verdict) {
-        String note = BatchRows.truncate("the check waits at line " + line.getFileLine() + ": " + verdict.getMessage());
+        String note =
+                BatchRows.truncate("checking is delayed at line " + line.getFileLine() + ": " + verdict.getMessage());
         Duration waited = Duration.between(movedAt(), transactions.read(DatabaseClock::read));
         Duration pause = Duration.ofMillis(
                 Math.clamp(waited.toMillis(), MIN_RETRY_PAUSE.toMillis(), RETRY_UNREADABLE_FOR.toMillis()));
@@ -286,7 +289,7 @@ final class BatchCheck {
     private void checkLine(
             BatchLinesRecord line,
             BatchLine.@Nullable Request request,
-            @Nullable Shown shown,
+            @Nullable FetchResult shown,
             BatchVerdictsRecord verdict) {
         List<Integer> firstLineOfEachVariant = variantStartLinesByKey.getOrDefault(line.getOperationKey(), List.of());
         if (LineVerdict.LEFT_OUT.word().equals(line.getErrorCode())) {
@@ -304,7 +307,9 @@ final class BatchCheck {
             CheckedLine.markRejected(
                     verdict,
                     LineResult.KEY_REPEATED,
-                    "operation_key: another line has this key, and may be another refund; give each refund its own key (in an export, name the column for tickets or items as item_column), or delete the wrong line");
+                    "operation_key: another line has the same key, but may be a different refund."
+                            + " Give each refund its own key, or delete the incorrect line."
+                            + " For an export, set item_column to the column with the ticket or item number");
         } else if (!firstLineOfEachVariant.contains(line.getLine())) {
             verdict.setVerdict(LineVerdict.DUPLICATE);
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
@@ -319,9 +324,12 @@ final class BatchCheck {
         return named == null ? request.paymentId() : named.row.getPaymentId();
     }
 
-    /** The line's payment, with what its provider shows. Null if the line names an unknown payment and does not bring it. */
+    /**
+     * Returns the line's payment, including the provider's data. Returns null if the payment is unknown and the line has no provider
+     * columns.
+     */
     private @Nullable ProjectedPayment findPayment(
-            BatchLine.Request request, @Nullable Shown shown, BatchVerdictsRecord verdict) {
+            BatchLine.Request request, @Nullable FetchResult shown, BatchVerdictsRecord verdict) {
         String namedId = storedIdOf(request);
         Payment brought = request.payment() == null
                 ? null
@@ -329,7 +337,7 @@ final class BatchCheck {
                         .payments()
                         .resolve(
                                 request.payment().withPaymentId(namedId),
-                                Objects.requireNonNullElse(shown, Shown.NOTHING),
+                                Objects.requireNonNullElse(shown, FetchResult.NOTHING),
                                 payments);
         ProjectedPayment payment = payments.findProjected(brought == null ? namedId : brought.paymentId());
         if (payment == null && brought != null) {
@@ -355,16 +363,16 @@ final class BatchCheck {
                     RejectionCode.PAYMENT_CONFLICT,
                     "captured: the payment is registered with "
                             + PaymentTables.toPayment(payment.row).captured()
-                            + ", so \"all\" is unclear; give the amount, or correct the payment's registration");
+                            + ", so \"all\" is ambiguous; specify the amount, or correct the registered payment");
         }
-        Shown known = Objects.requireNonNullElse(shown, Shown.NOTHING);
+        FetchResult known = Objects.requireNonNullElse(shown, FetchResult.NOTHING);
         if (payment.books == null) {
             if (shown != null || asksForAll) {
-                PaymentPreviews.Refunded refunded =
+                PaymentPreviews.RefundedAmount refunded =
                         providers.payments().refunded(PaymentTables.toPayment(payment.row), known, asksForAll);
                 payment.row.setExternalMinor(Math.min(refunded.minor(), payment.row.getCapturedMinor()));
                 payment.row.setUnrefundableMinor(refunded.unrefundableMinor());
-                payment.showsRefundThatMayFail = refunded.mayComeBack();
+                payment.showsRefundThatMayFail = refunded.mayBeReversed();
             }
             return payment;
         }
@@ -372,14 +380,14 @@ final class BatchCheck {
         if (paymentsComparedWithProvider.contains(paymentId)) {
             return payment;
         }
-        CaughtUp caughtUp = providers.payments().catchUp(StoredPayment.of(payment.row), known);
+        RefreshResult refreshed = providers.payments().refresh(StoredPayment.of(payment.row), known);
         paymentsComparedWithProvider.add(paymentId);
-        if (!caughtUp.mayHaveChanged()) {
+        if (!refreshed.mayHaveChanged()) {
             return payment;
         }
         ProjectedPayment current = payments.reload(payment);
         current.showsRefundThatMayFail =
-                providers.payments().mayHaveUnlistedReturn(StoredPayment.of(current.row), caughtUp);
+                providers.payments().mayHaveUnlistedReturn(StoredPayment.of(current.row), refreshed);
         return current;
     }
 
@@ -388,7 +396,7 @@ final class BatchCheck {
             CheckedLine.markRejected(
                     verdict,
                     RejectionCode.PAYMENT_UNKNOWN.word(),
-                    "payment_id: no such payment is registered; correct the id, or add provider and provider_payment_id");
+                    "payment_id: no such payment is registered; correct the ID, or add provider and provider_payment_id");
             return;
         }
         PaymentsRecord row = payment.row;
@@ -406,29 +414,31 @@ final class BatchCheck {
             verdict.setAmountMinor(amountMinor);
             verdict.setVerdict(LineVerdict.ALREADY_REFUNDED);
             verdict.setMessage(
-                    "amount: the whole payment has gone back to the customer already, so this line is skipped");
+                    "amount: the payment is already fully refunded or charged back, so this line is skipped");
             return;
         }
         if (stored == null
                 && payment.hasRefundThatMayFail()
-                && (amountMinor == null || payment.earlierLinesMinor + amountMinor > intake.mostThatIsAccepted(row))) {
+                && (amountMinor == null
+                        || payment.earlierLinesMinor + amountMinor > intake.remainingBalanceMinor(row))) {
             verdict.setAmountMinor(amountMinor);
             CheckedLine.markRejected(
                     verdict,
                     RejectionCode.BALANCE_RESERVED.word(),
-                    "amount: another refund of the payment is pending, or may have failed;"
-                            + " check this batch again when that refund has ended");
+                    "amount: another refund for this payment is pending or may have failed;"
+                            + " check this batch again when that refund has finished");
             return;
         }
         // Example: a file understated the payment as 20.00, and "all" paid that. The shop has since registered 45.00.
         if (amountMinor == null
                 && stored != null
                 && stored.getState() == RefundState.SUCCEEDED
-                && intake.mostThatIsAccepted(row) > payment.earlierLinesMinor) {
+                && intake.remainingBalanceMinor(row) > payment.earlierLinesMinor) {
             CheckedLine.markRejected(
                     verdict,
                     LineResult.KEY_CONFLICT,
-                    "amount: this key has already paid \"all\", but money is left; if it is owed, refund it on its own");
+                    "amount: \"all\" was already refunded with this key, but the payment still has a refundable balance;"
+                            + " if that balance is owed, refund it separately");
             return;
         }
         if (amountMinor == null) {
@@ -457,20 +467,20 @@ final class BatchCheck {
 
     /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as rejected and returns null. */
     private @Nullable Long resolveAmountAll(ProjectedPayment payment, BatchVerdictsRecord verdict) {
-        if (payment.books != null && AllThatIsLeft.isUndecided(payment.books, Disputes.isDisputed(payment.row))) {
+        if (payment.books != null && RemainingBalance.mayIncrease(payment.books, Disputes.isDisputed(payment.row))) {
             CheckedLine.markRejected(
                     verdict,
                     RejectionCode.BALANCE_RESERVED.word(),
-                    "amount: another refund of the payment is open, or is reported and not confirmed, so \"all\" is not known yet;"
-                            + " give the amount, or upload the line again later");
+                    "amount: \"all\" cannot be calculated while another refund for this payment is in progress or"
+                            + " unconfirmed; specify the amount, or upload the line again later");
             return null;
         }
-        long left = intake.mostThatIsAccepted(payment.row) - payment.earlierLinesMinor;
+        long left = intake.remainingBalanceMinor(payment.row) - payment.earlierLinesMinor;
         if (left <= 0) {
             CheckedLine.markRejected(
                     verdict,
                     RejectionCode.EXCEEDS_REFUNDABLE.word(),
-                    "amount: nothing is left of the payment; delete the line");
+                    "amount: the payment has no refundable balance; delete the line");
             return null;
         }
         return left;
@@ -479,12 +489,12 @@ final class BatchCheck {
     private void checkNewRefund(
             BatchLine.Request line, ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
         if (payment.books != null
-                && OccasionKeys.isRefundedUnderOtherKey(request.key().operationKey(), payment.books)) {
+                && OperationKeyGenerator.isRefundedUnderOtherKey(request.key().operationKey(), payment.books)) {
             CheckedLine.markRejected(
                     verdict,
                     LineResult.OCCASION_REFUNDED,
-                    "operation_key: an export that was read by other columns has refunded this payment for this occasion;"
-                            + " if more is owed, name another occasion");
+                    "operation_key: this payment was already refunded for this occasion, from an export with a different"
+                            + " column mapping; if more is owed, use a different occasion name");
             return;
         }
         if (payments.withdrawnLines(payment).stream().anyMatch(withdrawn -> withdrawn.mayBeIncludedIn(line))) {
@@ -504,7 +514,7 @@ final class BatchCheck {
             CheckedLine.markRejected(
                     verdict,
                     RejectionCode.AMOUNT_INVALID.word(),
-                    "amount: the file's sum is too large; split the file");
+                    "amount: the file's total is too large; split the file");
             return;
         }
         Set<LineWarning> warnings = findWarnings(line, minor, payment);
@@ -524,13 +534,14 @@ final class BatchCheck {
         String paymentId = payment.row.getPaymentId();
         BatchLine.ExportFacts export = line.export();
         if (line.amountMinor() == null) {
-            // Example: lines of 30.00 and "all" ask for 100.00. Without the first, the other 70.00 are not all.
+            // Example: a payment of 100.00 has the lines 30.00 and "all", which resolves to 70.00. If the first line is
+            // not confirmed, 70.00 is no longer the whole balance.
             warnings.addAll(payments.warningsOfEarlierLines(paymentId));
             if (export.shownMinor() != null && minor > export.shownMinor()) {
                 warnings.add(LineWarning.MORE_THAN_SHOWN);
             }
         } else {
-            // Only for a stated amount, because "all" has subtracted the money that has left.
+            // This applies only to a specific amount, because "all" already takes earlier refunds into account.
             if (DuplicateRule.isPossibleDuplicate(
                     payments.externalMinor(payment), minor, transactions.duplicateThresholdPercent())) {
                 warnings.add(LineWarning.MAY_BE_PAID);

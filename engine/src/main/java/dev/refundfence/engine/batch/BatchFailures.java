@@ -27,12 +27,15 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether a running batch fails so often that its other lines should wait for a person. For example, a file has wrong ids from line
- * 500 on. Adyen accepts each refund, and rejects it half a minute later. The batch pauses at the rejection of line 525.
+ * Decides whether a running batch has so many failures that it should pause for an operator. For example, a file has wrong IDs from line
+ * 500 on. Adyen accepts each refund, and declines it half a minute later. The batch pauses when line 525 is declined.
  *
- * <p>The rule: one cause accounts for more than half of the 50 refunds up to its latest failure, and for at least six. Refunds are taken in
- * the order of their acceptance, so it does not matter how late an answer comes. A refund counts as failed if it has failed, has come back
- * or is in review. In a batch of several sellers, the rule must also hold without the seller who has the most of those failures. Takes no locks. Used in one transaction.
+ * <p>The batch pauses if one cause accounts for at least six failures, and for more than half of the 50 refunds up to its latest failure.
+ * Refunds are counted in the order in which they were accepted, so late results make no difference. A refund counts as a failure if it
+ * failed, was returned or is in review. If the batch has several sellers, the rule must also hold without the seller that has the most
+ * failures.
+ *
+ * <p>Takes no locks. Used within one transaction.
  */
 record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
@@ -42,12 +45,13 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
     // Adyen's webhooks come within seconds or minutes. A bank's answer may take days, and must not hold the others up.
     private static final Duration LONGEST_WAIT_FOR_ANSWER = Duration.ofMinutes(5);
 
-    // Long enough that the eight tickets of one closed card pause nothing.
+    // The window is large enough that eight tickets bought with one closed card do not pause the batch.
     private static final int REFUNDS_JUDGED_TOGETHER = 50;
 
     private static final int FEWEST_FAILURES = TRIAL_LINES / 2 + 1;
 
-    // A low balance has a pause of its own, which ends by itself. One seller's trouble says nothing about other lines.
+    // These causes are not counted. A low balance has a separate pause, which ends automatically. A problem with one
+    // seller says nothing about the other lines.
     private static final Set<ReviewReason> NO_FAILURES = Set.of(
             ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.SELLER_BALANCE_LOW, ReviewReason.SELLER_DISCONNECTED);
 
@@ -79,7 +83,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
     }
 
     private List<Failures> countByCause() {
-        // Nobody has judged the trial's failures, even if the batch was paused and resumed meanwhile.
+        // No operator has reviewed the trial's failures, even if the batch was paused and resumed in the meantime.
         Instant resumedAt = batch.getOnTrial() ? batch.getStartedAt() : batch.getChangedAt();
         Field<String> cause = CAUSE.as("cause");
         return sql.select(
@@ -138,7 +142,10 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         return sellers.size() > 1;
     }
 
-    /** Whether the trial's refunds may yet pause the batch. Five successes end that doubt, so Stripe's final answers cost no wait. */
+    /**
+     * Whether the trial's refunds could still pause the batch. Five successes rule that out, so a provider that responds with final
+     * results, such as Stripe, causes no delay.
+     */
     boolean isTrialUndecided(Instant now) {
         List<RefundJobsRecord> trial = readTrialRefunds();
         long undecided = TRIAL_LINES

@@ -71,7 +71,7 @@ public sealed interface BatchLine {
      * The refund that a line asks for.
      *
      * @param paymentId the caller's id of the payment; the provider's id if the line gives only that
-     * @param amountMinor null for all that is left of the payment
+     * @param amountMinor the amount in minor units; null to refund the whole refundable balance
      * @param currency upper-case ISO 4217 code; may be null only without an amount
      * @param payment the payment to register under {@code paymentId}; null if the line has no provider columns, so that its payment must be
      *     registered already

@@ -148,12 +148,12 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             Map<String, Long> dailyLimitLeft) {}
 
     /**
-     * How far a batch has come.
+     * The progress of a batch.
      *
      * @param lines how many lines have each outcome, including counts of zero; the sum is the batch's number of lines
      * @param needsPerson the lines of {@code NEEDS_PERSON} by cause, the most frequent first
-     * @param expectedEnd when no line will be waiting, at the last minute's pace; during the check, when that will end. Null unless lines are
-     *     being checked or sent
+     * @param expectedEnd when no line will be waiting, at the last minute's pace; during the check, when that will end. Null unless lines
+     *     are being checked or sent
      */
     public record Progress(
             Batch batch,
@@ -360,7 +360,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 sql -> toResults(sql, fetchBatchRow(sql, id), CheckedLine.readWithdrawn(sql, id, afterLine, limit)));
     }
 
-    /** Adds what has become of these lines of the batch. */
+    /** Adds the current outcome to each of these lines. */
     static List<LineResult> toResults(DSLContext sql, BatchesRecord batch, List<CheckedLine> lines) {
         Map<String, SuccessorKeys.Latest> latest =
                 SuccessorKeys.findLatest(sql, batch.getCaller(), CheckedLine.refundKeys(lines));
@@ -400,7 +400,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     : refund.getFailureCode();
         }
         if (outcome == LineResult.Outcome.WITHDRAWN) {
-            message = "operation_key: the caller or an operator has cancelled this key, so no file can pay it";
+            message = "operation_key: the caller or an operator cancelled this key, so no batch can refund it";
         } else if (latest != null && refund != null && line.verdict() != LineVerdict.DUPLICATE) {
             message = explainRefund(line, Objects.requireNonNull(latest.lastRefund()));
         }
@@ -424,14 +424,15 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     private static @Nullable String explainRefund(CheckedLine line, RefundJobsRecord latest) {
         if (latest.getState() == RefundState.FAILED || latest.getState() == RefundState.CANCELLED) {
-            return "operation_key: its refund is " + latest.getState().word()
-                    + "; if it is still owed, check the batch again";
+            return "operation_key: the refund with this key is in state "
+                    + latest.getState().word() + "; if the money is still owed, check the batch again";
         }
         if (!latest.getOperationKey().equals(line.key())) {
-            return "operation_key: the key was used up, so the line was requested as " + latest.getOperationKey();
+            return "operation_key: an earlier refund already used this key, so the line was submitted as "
+                    + latest.getOperationKey();
         }
         return line.verdict() == LineVerdict.KNOWN
-                ? "operation_key: it was asked for before, and is not paid again"
+                ? "operation_key: this refund was already requested, so it will not be paid a second time"
                 : null;
     }
 

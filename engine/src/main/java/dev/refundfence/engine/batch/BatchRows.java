@@ -88,7 +88,7 @@ final class BatchRows {
             return JSON.readValue(json, type);
         } catch (JacksonException e) {
             // The parser's exception is left out, because it quotes the line, which may hold personal data.
-            throw new IllegalStateException("a batch's stored " + type.getSimpleName() + " is unreadable");
+            throw new IllegalStateException("cannot parse the " + type.getSimpleName() + " stored for a batch");
         }
     }
 }

@@ -70,7 +70,8 @@ public final class BatchRunner {
     }
 
     /**
-     * Its lines go to the inbox if they waited for an approver. A caller hears of the cancel by the event {@code batch.finished}.
+     * Cancels a preview that was never started. If it was waiting for an approver, its lines go to the inbox. The caller is notified by the
+     * event {@code batch.finished}.
      */
     private boolean cancelExpiredPreview(long id) {
         return transactions.run(sql -> {
@@ -79,15 +80,15 @@ public final class BatchRunner {
                 return TransactionResult.rollBack(false);
             }
             row.setNeedsCount(row.getNeedsApproval());
-            String note = "nobody has started it within " + PREVIEW_LIFETIME.toDays() + " days";
+            String note = "the batch was not started within " + PREVIEW_LIFETIME.toDays() + " days";
             BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
             return TransactionResult.commit(true);
         });
     }
 
     /**
-     * Gives each started batch a due state change, submits some of its lines, or cancels some of its refunds. Calls no provider. True if any
-     * batch made progress.
+     * Advances each started batch by one step: changes its state, submits some lines, or cancels some refunds. Calls no provider. Returns
+     * whether any batch made progress.
      */
     public boolean advanceStartedBatches() {
         return stepEachBatch(
@@ -101,7 +102,7 @@ public final class BatchRunner {
      */
     public boolean countUnpaidLines() {
         List<BatchesRecord> counted = transactions.read(sql -> sql.selectFrom(BATCHES)
-                .where(BATCHES.NEEDS_COUNT.isTrue().or(BATCHES.ID.in(ReturnedMoney.findBatches(sql))))
+                .where(BATCHES.NEEDS_COUNT.isTrue().or(BATCHES.ID.in(LinesOwedAgain.findBatches(sql))))
                 .orderBy(BATCHES.ID.desc())
                 .fetch());
         return stepEach(counted, batch -> !BatchRows.hasLinesToSubmit(batch) && countUnpaidLines(batch));
@@ -146,7 +147,7 @@ public final class BatchRunner {
                 }
             } catch (RuntimeException e) {
                 // One batch must not stop the others.
-                LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);
+                LOG.warn("a step of batch {} failed, and will be retried", batch.getId(), e);
             }
         }
         return moved;

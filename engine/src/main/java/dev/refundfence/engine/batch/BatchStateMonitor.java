@@ -43,7 +43,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
             return false;
         }
 
-        if (pause == BatchPauseReason.LOW_BALANCE && findProviderLackingBalance(Instant.EPOCH) == null) {
+        if (pause == BatchPauseReason.LOW_BALANCE && findProviderWithLowBalance(Instant.EPOCH) == null) {
             BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
             return true;
         }
@@ -53,14 +53,14 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         // Count only the sends that were rejected for a low balance after the batch's last state change. Older
         // rejections
         // would pause a resumed batch at once.
-        String providerLackingBalance = findProviderLackingBalance(row.getChangedAt());
+        String providerLackingBalance = findProviderWithLowBalance(row.getChangedAt());
         return providerLackingBalance == null
-                ? judgeFailures()
+                ? pauseOrEndTrial()
                 : pause(BatchPauseReason.LOW_BALANCE, providerLackingBalance);
     }
 
     /** A provider at which the merchant lacked the balance for one of the batch's refunds after {@code since}, with no top-up since. */
-    private @Nullable String findProviderLackingBalance(Instant since) {
+    private @Nullable String findProviderWithLowBalance(Instant since) {
         return sql.select(REFUND_JOBS.PROVIDER)
                 .from(BatchRefunds.BY_STATUS)
                 .leftJoin(PROVIDER_CONTROLS)
@@ -78,7 +78,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     }
 
     /** Pauses the batch for its failures, or ends its trial. Once every line is accepted, a pause would save next to nothing. */
-    private boolean judgeFailures() {
+    private boolean pauseOrEndTrial() {
         if (!BatchRows.hasLinesToSubmit(row)) {
             return false;
         }
@@ -96,7 +96,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     private boolean pause(BatchPauseReason pause, @Nullable String note) {
         BatchRows.changeToPaused(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
         Transactions.afterCommit(
-                sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
+                sql, () -> LOG.warn("batch_paused: batch {} was paused automatically: {}", row.getId(), pause.word()));
         return true;
     }
 

@@ -68,7 +68,7 @@ public record BatchUploads(Transactions transactions) {
      */
     public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
         Optional<Uploaded> earlier = findByFileHash(file.caller(), sha256);
-        if (earlier.isPresent() && !makeWayForNewCheck(earlier.get().batch().id())) {
+        if (earlier.isPresent() && !releaseFileHash(earlier.get().batch().id())) {
             return earlier.get();
         }
         long id = transactions.write(sql -> {
@@ -92,10 +92,11 @@ public record BatchUploads(Transactions transactions) {
     }
 
     /**
-     * Frees the file's hash if its batch can pay nothing more and has left lines unpaid. For example, ten payments were unknown, the caller
-     * registers them, and sends the same file again. That must give a new preview, and not the old rejections.
+     * Releases the file's hash if its batch can pay nothing more and has unpaid lines, so that the same file can be uploaded as a new
+     * batch. For example, ten payments were unknown, so the caller registers them and uploads the file again. The caller should then get a
+     * new preview, not the old rejections.
      */
-    private boolean makeWayForNewCheck(long id) {
+    private boolean releaseFileHash(long id) {
         return transactions.write(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
             Map<LineResult.Outcome, Integer> outcomes =
@@ -109,7 +110,7 @@ public record BatchUploads(Transactions transactions) {
             }
 
             if (isEmptyPreview) {
-                BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
+                BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, "the same file was uploaded again");
             } else {
                 row.setSha256(null);
                 row.update();
@@ -155,7 +156,7 @@ public record BatchUploads(Transactions transactions) {
             case BatchLine.Parsed parsed -> {
                 BatchLine.Request request = parsed.request();
                 if (request.payment() != null && !request.payment().caller().equals(file.caller())) {
-                    throw new IllegalArgumentException("a line carries a payment of another caller");
+                    throw new IllegalArgumentException("a line contains a payment that belongs to another caller");
                 }
                 row.setOperationKey(request.key().value());
                 row.setRequest(BatchRows.toJson(request));
@@ -185,8 +186,9 @@ public record BatchUploads(Transactions transactions) {
                 : line.cells().get(position);
     }
 
-    // Equal for two lines that say the same. Two lines of 45.00 under one key, with the seats A1 and A2 as their
-    // metadata or reason, are probably two tickets, and skipping the second would leave it unpaid in silence.
+    // The fingerprint is equal only for identical lines. Two lines of 45.00 with the same key, but with seats A1 and A2
+    // in their metadata or reason, are probably two tickets. Skipping the second as a duplicate would silently leave it
+    // unpaid.
     private static String fingerprint(BatchLine.Request request) {
         List<@Nullable Object> values = Arrays.asList(
                 request.paymentId(),
@@ -227,7 +229,8 @@ public record BatchUploads(Transactions transactions) {
     private static BatchesRecord lockIntactUpload(DSLContext sql, long id, int stored) {
         BatchesRecord row = BatchRows.lock(sql, id);
         if (row == null || row.getState() != BatchState.UPLOADING || row.getLineCount() != stored) {
-            throw new IllegalStateException("upload " + id + " has lost lines and pays nothing; upload the file again");
+            throw new IllegalStateException(
+                    "upload " + id + " is incomplete, so none of its lines will be refunded; upload the file again");
         }
         return row;
     }

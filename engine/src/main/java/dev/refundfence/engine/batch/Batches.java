@@ -27,12 +27,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds batches, and carries out what people and callers decide about them. Each command is
- * idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ * Finds batches, and runs the commands that operators and callers give for them. Each command is idempotent, even after a
+ * {@link CommitUnknownException}. Thread-safe.
  */
 public record Batches(Transactions transactions, OperatorPermissions permissions) {
     private static final String NOT_CONFIRMED_MESSAGE =
-            "the line has a warning that was not confirmed; if it is owed, check the batch again and confirm it";
+            "this line has a warning that was not confirmed when the batch was started;"
+                    + " if the refund is owed, check the batch again and confirm the warning";
 
     private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(BatchState.UPLOADING);
 
@@ -131,11 +132,11 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         return runCommand(id, actor, (sql, row) -> {
             String operator = actor.operator();
             if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
-                return reject(RejectionReason.NOT_ALLOWED, "approving a batch needs the role approver");
+                return reject(RejectionReason.NOT_ALLOWED, "approving a batch requires the approver role");
             }
             if (operator != null && operator.equalsIgnoreCase(row.getUploadedBy())) {
                 return reject(
-                        RejectionReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
+                        RejectionReason.OWN_BATCH, "you uploaded this batch, so a different operator must approve it");
             }
             if (row.getDigest() == null || row.getState() == BatchState.CANCELLED) {
                 return wrongState(row, "started");
@@ -143,26 +144,27 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             if (!row.getDigest().equals(digest)) {
                 return reject(
                         RejectionReason.DIGEST_MISMATCH,
-                        "digest: it does not match this batch; read the preview again");
+                        "digest does not match this batch; fetch the preview again and use its digest");
             }
             if (row.getStartedAt() != null) {
                 return LineWarning.join(confirmed).equals(row.getConfirmedWarnings())
                         ? null
                         : reject(
                                 RejectionReason.WRONG_STATE,
-                                "confirm: the batch was already started with other confirmations");
+                                "confirm: the batch was already started with a different set of confirmed warnings");
             }
             if (operator == null && row.getNeedsApproval()) {
                 return reject(
                         RejectionReason.APPROVAL_REQUIRED,
-                        "an operator with the role approver must approve this batch");
+                        "an operator with the approver role must approve this batch");
             }
             if (row.getUploadedBy() != null
                     && !permissions.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
                 return reject(
                         RejectionReason.AUTHOR_REMOVED,
                         row.getUploadedBy()
-                                + " is no longer a reviewer; cancel the batch, and if it is right, have a reviewer upload it anew");
+                                + " uploaded this batch, but is no longer a reviewer;"
+                                + " cancel the batch, and have a current reviewer upload the file again if it is correct");
             }
             rejectUnconfirmedLines(sql, row, confirmed);
             row.setNeedsCount(true);
@@ -229,7 +231,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
             }
             if (actor.operator() == null && onlyOperatorMayResume(row)) {
-                return reject(RejectionReason.NOT_ALLOWED, "only an operator can end this pause");
+                return reject(RejectionReason.NOT_ALLOWED, "only an operator can resume this batch");
             }
             BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
@@ -265,16 +267,18 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     public Answer checkAgain(long id, Actor actor) {
         String operator = actor.operator();
         if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
-            return reject(RejectionReason.NOT_ALLOWED, "checking a batch again needs the role reviewer");
+            return reject(RejectionReason.NOT_ALLOWED, "checking a batch again requires the reviewer role");
         }
         return runCommand(id, actor, (sql, row) -> {
             if (operator == null && row.getUploadedBy() != null) {
-                return reject(RejectionReason.NOT_ALLOWED, "only an operator can check an operator's batch again");
+                return reject(
+                        RejectionReason.NOT_ALLOWED,
+                        "an operator uploaded this batch, so only an operator can check it again");
             }
             if (!BatchRows.mayBeCheckedAgain(row)) {
                 return reject(
                         RejectionReason.WRONG_STATE,
-                        "lines of the batch still wait for their check or their turn; check it again when none does");
+                        "some lines have not been checked or submitted yet; wait for them before you check the batch again");
             }
             BatchesRecord earlier = Rechecks.findLast(sql, row);
             if (earlier != null && (earlier.getStartedAt() == null || row.getUnhandledLines() == 0)) {
@@ -306,7 +310,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 row.setUnhandledLines(count.lines());
                 row.update();
                 return reject(
-                        RejectionReason.WRONG_STATE, "the unpaid lines have changed meanwhile; look at them first");
+                        RejectionReason.WRONG_STATE,
+                        "the unpaid lines have changed since you loaded them; reload and review them first");
             }
             row.setUnhandledLines(0);
             row.setHandledUntil(count.lastEndedAt());
@@ -317,7 +322,10 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private interface Command {
-        /** Changes the locked row. Returns null to answer with that batch. What it writes before a rejection is committed too. */
+        /**
+         * Changes the locked row. Returns null on success, and the command then returns the batch. Writes made before a rejection are
+         * committed too.
+         */
         @Nullable
         Answer apply(DSLContext sql, BatchesRecord row);
     }
@@ -332,7 +340,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
 
     private Answer runCommandInAnyMode(long id, Actor actor, Command command) {
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
-            return reject(RejectionReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
+            return reject(RejectionReason.NOT_ALLOWED, "changing a batch requires the reviewer or approver role");
         }
         return transactions.write(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);

@@ -10,8 +10,8 @@ import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.AllThatIsLeft;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.RemainingBalance;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.LineVerdict;
@@ -72,13 +72,13 @@ final class CheckedPayments implements KnownPayments {
         }
 
         boolean hasRefundThatMayFail() {
-            return showsRefundThatMayFail || (books != null && AllThatIsLeft.hasRefundThatMayFail(books));
+            return showsRefundThatMayFail || (books != null && RemainingBalance.hasRefundThatMayFail(books));
         }
 
-        /** Whether all that was captured has gone back for good. An open refund or dispute may yet leave the customer unpaid. */
+        /** Whether the whole captured amount is refunded, with no open refund or dispute that could still leave the customer unpaid. */
         boolean isWhollyRefunded() {
             boolean isUndecided = showsRefundThatMayFail
-                    || (books != null && (AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row)));
+                    || (books != null && (RemainingBalance.mayIncrease(books, false) || Disputes.isDisputed(row)));
             // A file may have understated the captured amount.
             return !isUndecided
                     && !row.getAmountFromFile()
@@ -231,7 +231,8 @@ final class CheckedPayments implements KnownPayments {
         Map<String, ProjectedPayment> entries = new HashMap<>();
         for (PaymentsRecord row : rows) {
             PaymentBooks seen = Objects.requireNonNull(books.get(row.getPaymentId()));
-            // The row was read earlier, without a lock. A line's amount must follow from the money that it remembers.
+            // The row was read earlier, without a lock. A line's amount must be computed from the same records as the
+            // external money that is stored with the line.
             PaymentTables.setBalance(row, seen);
             entries.put(row.getPaymentId(), new ProjectedPayment(row, seen));
         }

@@ -28,7 +28,7 @@ public record FoundLine(
     public record Refund(RefundKey key, RefundState state) {}
 
     public enum Status implements LowerCaseEnum {
-        /** The line has a refund, which says where the money is. */
+        /** A refund exists for the line. See that refund for the status. */
         REQUESTED,
         /** The line becomes a refund when its turn comes. */
         WAITING,
@@ -36,7 +36,7 @@ public record FoundLine(
         PAUSED,
         /** The batch has not been started. */
         NOT_APPROVED,
-        /** Another line with the same key answers for this one: that of a newer file, or the first in this file. */
+        /** Another line with the same key takes precedence: either a line in a newer file, or an earlier line in this file. */
         REPLACED,
         /** The batch was cancelled before the line's turn. */
         CANCELLED,

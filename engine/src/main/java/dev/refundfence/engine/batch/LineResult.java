@@ -49,7 +49,7 @@ public record LineResult(
     /** The code of a line whose key already names a refund of another payment or amount, or with other fields for the provider. */
     public static final String KEY_CONFLICT = "operation_key_conflict";
 
-    /** The code of a line whose payment has a refund for the same occasion under another derived key ({@link OccasionKeys}). */
+    /** The code of a line whose payment has a refund for the same occasion under another derived key ({@link OperationKeyGenerator}). */
     public static final String OCCASION_REFUNDED = "occasion_refunded";
 
     /** The code of a line that would pay the money of a withdrawn line under another key. */

@@ -251,12 +251,15 @@ public record LineSearch(Transactions transactions) {
     /** A line of a started batch that has a certain key. */
     private record Listing(Position position, Instant startedAt, boolean isWaiting) {
 
-        /** The greatest answers for the key: the first line of the batch that was started last ({@link NewerFiles}). */
+        /**
+         * Ranks the lines that have the same key. The highest takes precedence: the first line of the most recently started batch
+         * ({@link NewerFiles}).
+         */
         static final Comparator<Listing> RANK = Comparator.comparing(Listing::startedAt)
                 .thenComparingInt(it -> -it.position().line());
     }
 
-    /** By the keys of these lines, the line of a started batch that answers for that key. */
+    /** For the key of each of these lines, returns the line of a started batch that takes precedence for that key. */
     private static Map<String, Listing> readCurrentListings(DSLContext sql, String caller, List<CheckedLine> lines) {
         List<String> keys =
                 lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();

@@ -9,15 +9,17 @@ import java.util.stream.Stream;
 /** Why a line may not be owed. A line is paid only if its batch's start confirms each of its warnings. */
 public enum LineWarning implements LowerCaseEnum {
     /** The duplicate rule would send the refund to review. Confirming this means that the requester has seen that money. */
-    MAY_BE_PAID("other money has left the payment, or is about to, and may be for the same thing"),
+    MAY_BE_PAID("the payment has another refund, chargeback or manual payout, completed or in progress, that may be"
+            + " for the same thing"),
     /** For example, Adyen's report has the rows Settled and Refunded for one payment. */
     REFUNDED_IN_FILE("the file says that the payment was refunded or charged back"),
     /** Lines that name an item, such as a ticket's number, never get this warning. */
     REPEATS_LINE("an earlier line has the same payment and amount"),
     /** For example, the file lists a ticket of 45.00, but its payment of 135.00 also covers two tickets for another show. */
-    MORE_THAN_SHOWN("\"all\" is more than the amount that the file shows"),
+    MORE_THAN_SHOWN("the refundable balance (\"all\") is more than the amount in the file"),
     /** The line is paid under a successor key ({@link SuccessorKeys}). Somebody may have paid its customer by hand meanwhile. */
-    KEY_USED("an earlier refund under this key failed, was rejected, came back, or paid only a part of \"all\"");
+    KEY_USED(
+            "an earlier refund with this key failed, was rejected, was returned, or refunded only part of the balance");
 
     private final String message;
 

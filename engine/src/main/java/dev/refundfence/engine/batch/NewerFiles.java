@@ -15,8 +15,8 @@ import org.jooq.Field;
 import org.jooq.impl.DSL;
 
 /**
- * Of all files that list a key, the one that was started last is responsible for it. For example, a wrong file says 45.00 and is paused, and
- * the corrected file says 4.50 and is started. The wrong file then no longer pays that line.
+ * If several files contain the same key, the most recently started file takes precedence. For example, an incorrect file says 45.00 and is
+ * paused. The corrected file says 4.50 and is started. The incorrect file then no longer pays that line.
  *
  * @param paymentsByKey for each key of some lines that a newer file lists, the provider's ids of its payments there; "" for an unknown one
  * @param isCheckedAgain whether a newer file was made by checking the batch again, and so has its lines without a valid key

@@ -53,7 +53,8 @@ final class Rechecks {
         row.setSourceLine(0);
         locked.setSha256(null);
         if (locked.getState() == BatchState.CHECKED) {
-            BatchRows.changeToCancelled(sql, locked, actor.name(), "its lines are checked again in a new batch");
+            BatchRows.changeToCancelled(
+                    sql, locked, actor.name(), "the lines were moved to a new batch to be checked again");
         } else {
             locked.update();
         }
@@ -80,7 +81,7 @@ final class Rechecks {
             row.setLineCount(row.getLineCount() + copies.size());
             row.setSourceLine(next < source.getLineCount() ? Integer.valueOf(next) : null);
             if (row.getSourceLine() == null && row.getLineCount() == 0) {
-                String note = "no line of batch " + source.getId() + " is left unpaid";
+                String note = "batch " + source.getId() + " has no unpaid lines";
                 BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
             } else {
                 row.update();
@@ -98,7 +99,7 @@ final class Rechecks {
         if (copy.getRequest() == null && copy.getErrorCode() == null) {
             copy.setErrorCode(LineResult.LINE_ERASED);
             copy.setErrorMessage(
-                    "the line's content was erased; if it is still owed, upload it again with the same key");
+                    "this line's content was erased; if the refund is still owed, upload the line again with the same key");
         }
         return copy;
     }

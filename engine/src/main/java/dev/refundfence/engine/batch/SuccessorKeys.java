@@ -19,9 +19,9 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key under which a line is requested again after its key is used up. For example, {@code ticket-7} fails, and is paid as
- * {@code ticket-7:again}. A successor follows from the key alone, so every file that lists the line arrives at the same key, and one key is
- * paid only once. Stored keys depend on this rule, so it must never change.
+ * Derives the key for retrying a line whose original key is used up. For example, if {@code ticket-7} fails, the retry uses
+ * {@code ticket-7:again}. The successor depends only on the original key, so every file that contains the line derives the same successor,
+ * and it is paid only once. Stored keys depend on this rule, so it must never change.
  */
 final class SuccessorKeys {
 

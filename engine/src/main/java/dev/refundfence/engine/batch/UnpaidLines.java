@@ -68,7 +68,7 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
     private Chunk readChunk(int after) {
         return transactions.read(sql -> {
             List<CheckedLine> page = CheckedLine.readPage(sql, batch.getId(), null, after, LINES_PER_CHUNK);
-            Map<String, Instant> returnedAt = ReturnedMoney.read(sql, batch, page);
+            Map<String, Instant> returnedAt = LinesOwedAgain.read(sql, batch, page);
             List<CheckedLine> lines = page.stream()
                     .filter(line -> line.verdict().mayBeOwed()
                             || (line.verdict() == LineVerdict.ALREADY_REFUNDED

@@ -12,21 +12,22 @@ import org.jooq.DSLContext;
 import org.jooq.Records;
 
 /**
- * Keeps a withdrawn line's money from being paid under another key. For example, an order is withdrawn, and the corrected export lists each of
- * its tickets. Or, of the lines 30.00 and "all", the first is withdrawn, and "all" would grow from 70.00 to 100.00.
+ * Prevents the amount of a cancelled (withdrawn) line from being paid under another key. For example, an order's line is cancelled, and a
+ * corrected export lists each of its tickets separately. Or a payment of 100.00 has the lines 30.00 and "all". If the first is cancelled,
+ * "all" must not grow from 70.00 to 100.00.
  */
 final class WithdrawnLines {
 
     static final String MESSAGE =
-            "payment_id: another line for this payment was withdrawn, and this line may include its money;"
-                    + " if something is still owed, refund that amount on its own";
+            "payment_id: another line for this payment was cancelled, and this line may include the cancelled amount;"
+                    + " if money is still owed, refund it separately";
 
     /** {@code key}: the line's key or a successor of it. */
     record Line(long batchId, String paymentId, String key) {
 
         boolean mayBeIncludedIn(BatchLine.Request other) {
             return other.amountMinor() == null
-                    || OccasionKeys.haveSameOccasionAndItem(other.key().value(), key);
+                    || OperationKeyGenerator.haveSameOccasionAndItem(other.key().value(), key);
         }
     }
 

@@ -18,8 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a payment's <em>cases</em> (questions for operators), as {@link PaymentBooks#cases} derives them, in the current transaction. A
- * case is <em>accepted</em> once operators have agreed to leave the money as it is. Its <em>digest</em> is a hash of the facts behind it.
+ * Stores a payment's <em>cases</em>, the problems that operators must resolve. {@link PaymentBooks#cases} computes them.
+ *
+ * <p>Operators can <em>accept</em> a case, which closes it without changing any money. A case is identified by its <em>digest</em>, a hash
+ * of the facts behind it, so an accepted case opens again when those facts change.
  */
 public final class Cases {
 
@@ -27,7 +29,7 @@ public final class Cases {
 
     private Cases() {}
 
-    /** The payment's stored cases, accepted ones too, the oldest first. */
+    /** Returns the payment's cases, including accepted ones, oldest first. */
     public static List<CasesRecord> findAll(DSLContext sql, PaymentsRecord payment) {
         return sql.selectFrom(CASES)
                 .where(CASES.CALLER.eq(payment.getCaller()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
@@ -39,7 +41,9 @@ public final class Cases {
         return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.fingerprint());
     }
 
-    /** Reopens accepted cases after a won dispute: operators may have accepted them assuming that the chargeback had paid the customer. */
+    /**
+     * Reopens accepted cases after a dispute is won. Operators may have accepted a case only because the chargeback had paid the customer.
+     */
     static void reopenAccepted(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
@@ -48,8 +52,8 @@ public final class Cases {
     }
 
     /**
-     * Starts periodic lookups at the provider for the selected confirmed outflows (refunds and chargebacks). That changes the digests of
-     * the cases, so the stored digests are replaced. No money has changed, so each case keeps its id, and stays accepted if it was.
+     * Starts polling the provider for the confirmed outflows that match {@code which}. Polling changes the digests of the payment's cases,
+     * so this method updates the stored digests. No money has moved, so each case keeps its ID and an accepted case stays accepted.
      */
     public static void startPollingOutflows(LockedPayment payment, Predicate<Outflow> which) {
         DSLContext sql = payment.sql;
@@ -73,7 +77,7 @@ public final class Cases {
         }
     }
 
-    /** Makes the payment's stored questions for operators equal to {@code cases}. The payment must be locked. */
+    /** Inserts the new cases, and deletes the stored cases that no longer apply. The payment must be locked. */
     static void replaceStoredCases(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
         Map<String, PaymentBooks.Case> missing = new LinkedHashMap<>();
         cases.forEach(open -> missing.put(digest(open), open));

@@ -24,16 +24,16 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores and reads what providers report about disputes, and derives a dispute's current status. A dispute has one row for each status
- * (open, won, lost), with the newest report of that status, because a dispute can be lost, won and lost again.
+ * Stores what providers report about disputes, and derives each dispute's current status. The table keeps the newest report of each status
+ * (open, won and lost), because reports arrive in any order and a dispute can be lost, won and then lost again.
  */
 public final class DisputeReports {
-    /** The payment id of the reports that name no payment, such as Adyen's later events of a dispute. */
+    /** The placeholder payment ID for reports that do not identify a payment. Adyen omits the payment from follow-up dispute events. */
     private static final String NO_PAYMENT = "";
 
     private DisputeReports() {}
 
-    /** The reports of at least one payment, by payment. Leaves out the payments that have none. */
+    /** Returns the reports grouped by payment. {@code payments} must not be empty. A payment without reports has no entry. */
     public static Map<Payment.ProviderRef, List<DisputeReportsRecord>> findAll(
             DSLContext sql, List<PaymentsRecord> payments) {
         return sql.fetch(DISPUTE_REPORTS, PaymentTables.isAnyPayment(DISPUTE_REPORTS, payments)).stream()
@@ -44,7 +44,7 @@ public final class DisputeReports {
     /**
      * Stores the report, unless the stored report of the same status is at least as new. Returns whether it was stored.
      *
-     * @param fromRead true if the report comes from reading the payment at the provider, and so is the newest; false for a webhook
+     * @param fromRead true if the report comes from reading the payment at the provider, which makes it the newest; false for a webhook
      * @param earlier the dispute's stored reports
      */
     static boolean saveIfNewest(
@@ -86,33 +86,39 @@ public final class DisputeReports {
         return isFirst || renewed == 1;
     }
 
-    /** Stores a report that names no payment. Returns the provider's payment ids that the dispute's other reports name, if any. */
+    /** Stores a report that does not identify a payment. Returns the provider payment IDs found in the dispute's other reports, if any. */
     public static List<String> saveWithoutPayment(DSLContext sql, String provider, String account, Dispute dispute) {
         var noPayment = new Payment.ProviderRef(provider, account, NO_PAYMENT);
         saveIfNewest(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
         List<String> known = paymentIds(sql, provider, account, dispute.id());
         return known.isEmpty()
-                ? List.copyOf(fetchWithSharedLock(sql, reportsNamingAPayment(provider, account, dispute.id()))
+                ? List.copyOf(fetchWithSharedLock(sql, reportsWithPaymentId(provider, account, dispute.id()))
                         .intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
                 : known;
     }
 
-    /** The stored reports of the dispute {@code named} that name no payment, each completed with the payment ids that {@code named} has. */
-    public static List<Dispute> findWithoutPayment(DSLContext sql, String provider, String account, Dispute named) {
-        return fetchWithSharedLock(sql, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), named.id()))
-                .map(kept -> new Dispute(
-                        named.id(), named.providerPaymentIds(), kept.getStatus(), amount(kept), kept.getReportedAt()));
+    /** Returns the dispute's stored reports that did not identify a payment, filled in with the payment IDs of {@code identified}. */
+    public static List<Dispute> findWithoutPayment(
+            DSLContext sql, String provider, String account, Dispute identified) {
+        return fetchWithSharedLock(
+                        sql, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), identified.id()))
+                .map(stored -> new Dispute(
+                        identified.id(),
+                        identified.providerPaymentIds(),
+                        stored.getStatus(),
+                        amount(stored),
+                        stored.getReportedAt()));
     }
 
-    /** The ids by which the provider has named the payment of this dispute. */
+    /** Returns the payment IDs that the provider has reported for this dispute. */
     public static List<String> paymentIds(DSLContext sql, String provider, String account, String disputeId) {
         return sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
                 .from(DISPUTE_REPORTS)
-                .where(reportsNamingAPayment(provider, account, disputeId))
+                .where(reportsWithPaymentId(provider, account, disputeId))
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
     }
 
-    private static Condition reportsNamingAPayment(String provider, String account, String disputeId) {
+    private static Condition reportsWithPaymentId(String provider, String account, String disputeId) {
         return DSL.and(
                 DISPUTE_REPORTS.PROVIDER.eq(provider),
                 DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account),
@@ -139,9 +145,9 @@ public final class DisputeReports {
     }
 
     /**
-     * Reads reports with a shared lock, which waits for transactions that are storing one. This replaces the payment's lock where the
-     * payment is not known or not registered. If two transactions wait for each other's report, the database rolls one back, and its retry
-     * sees the other's report.
+     * Reads reports with a shared lock, and therefore waits for any transaction that is storing one. Use this when there is no payment row
+     * to lock, because the payment is unknown or unregistered. If two transactions wait for each other's report, the database rolls one
+     * back, and the retry then sees the other report.
      */
     static Result<DisputeReportsRecord> fetchWithSharedLock(DSLContext sql, Condition which) {
         // MariaDB does not support jOOQ's FOR SHARE.
@@ -152,12 +158,14 @@ public final class DisputeReports {
                 .fetch();
     }
 
-    /** The newest report of each dispute of the payment that is open, and that operators have not closed. */
+    /** Returns the newest report of each open dispute of the payment. Skips disputes that operators have closed. */
     public static List<DisputeReportsRecord> openReports(DSLContext sql, PaymentsRecord payment) {
         return openReports(findGroupedByDispute(sql, payment));
     }
 
-    /** The same for reports that are loaded already. Each list has those of one dispute. */
+    /**
+     * Like {@link #openReports(DSLContext, PaymentsRecord)}, for reports that are already loaded. Each list holds one dispute's reports.
+     */
     public static List<DisputeReportsRecord> openReports(Collection<? extends List<DisputeReportsRecord>> disputes) {
         return disputes.stream()
                 .filter(reports -> currentStatus(reports) == Status.OPEN)
@@ -178,8 +186,8 @@ public final class DisputeReports {
         return isNewest ? Status.OPEN : decidingReport(reports).getStatus();
     }
 
-    // The report that says who has the money: "lost" or "won", or "open" if there is neither. A bank may reverse a loss
-    // (Stripe's "late win"), but a win beats a loss only if it is known to be newer.
+    // Returns the report that determines who has the money: "lost" or "won", or "open" if neither exists. A bank can
+    // reverse a loss (Stripe calls this a late win), but a win overrides a loss only if the win is known to be newer.
     static DisputeReportsRecord decidingReport(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord won = find(reports, Status.WON);
         DisputeReportsRecord lost = find(reports, Status.LOST);
@@ -190,8 +198,9 @@ public final class DisputeReports {
     }
 
     /**
-     * Whether we must ask the provider how the dispute ended. That is so if its win or loss has the same date as the report "open" (Stripe
-     * dates events to the second, so either may be the later), or if less was won than was disputed.
+     * Whether the reports leave the dispute's result unclear, so that we must check with the provider. This happens when less was won than
+     * was disputed, or when the win or loss has the same timestamp as the "open" report. Stripe's timestamps have a precision of one
+     * second, so either event could be the later one.
      */
     static boolean isResultAmbiguous(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord result = decidingReport(reports);
@@ -222,7 +231,10 @@ public final class DisputeReports {
         return report.getStatus() == status;
     }
 
-    /** Now, or just after the newest report if that is later: events are dated by the provider's clock, which may be ahead of ours. */
+    /**
+     * Returns the current time, or just after the newest report if that is later. Events are dated by the provider's clock, which may run
+     * ahead of ours.
+     */
     private static Instant timeAfterAllReports(List<DisputeReportsRecord> reports, Instant now) {
         return reports.stream()
                 .map(report -> reportedOrReceivedAt(report).plus(1, ChronoUnit.MICROS))

@@ -35,21 +35,23 @@ import org.jooq.Result;
 import org.jooq.impl.DSL;
 
 /**
- * Applies the reports of a payment's disputes to it, in whatever order the reports and the payment arrive (docs/explanation/disputes.md).
- * An open dispute sets {@code payments.dispute_open}. A lost one is an <em>outflow</em>: money that has left the payment, which lowers its
- * balance. To <em>read</em> a payment is to fetch its refunds and disputes from the provider; a requested read stops sends until it is
- * done. Runs in the current transaction.
+ * Applies dispute reports to a payment. The result is the same in whatever order the reports and the payment's registration arrive
+ * (docs/explanation/outflows.md).
+ *
+ * <p>An open dispute sets {@code payments.dispute_open}, which puts the payment's refunds on hold. A lost dispute becomes an
+ * {@link Outflow}, which lowers the refundable balance. When reports conflict, sends stop until we have fetched the payment from its
+ * provider ({@link PaymentReads}).
  */
 public final class Disputes {
 
     private Disputes() {}
 
-    /** The one definition of "disputed": the caller has marked the payment, or the provider reports a dispute as open. */
+    /** A payment is disputed if the caller has marked it as disputed, or if the provider reports an open dispute. */
     public static boolean isDisputed(PaymentsRecord payment) {
         return payment.getMarkedDisputed() || payment.getDisputeOpen();
     }
 
-    /** The sum of the confirmed chargebacks whose disputes are open, or open again after a loss, so that the money may come back. */
+    /** Returns the sum of the confirmed chargebacks whose disputes are open or reopened. Winning those disputes would return this money. */
     public static long openChargebacksMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
         if (!payment.getDisputeOpen()) {
             return 0;
@@ -65,7 +67,8 @@ public final class Disputes {
     }
 
     /**
-     * Stores a report of a dispute, and applies it to the payment if that is registered. Idempotent. Returns whether it was applied.
+     * Stores a dispute report and, if the payment is registered, applies the report to it. Returns whether the report was applied.
+     * Idempotent.
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
@@ -75,8 +78,8 @@ public final class Disputes {
         boolean isSaved = DisputeReports.saveIfNewest(sql, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
-        // Two reports of this loss name different amounts, but only the newest is stored. So ask the provider once the
-        // payment is registered.
+        // Two reports of this loss have different amounts, and we store only the newest. Check with the provider once
+        // the payment is registered.
         if (payment == null && isLossOfAnotherAmount(dispute, earlier)) {
             PaymentReads.requestOnceRegistered(sql, at);
         }
@@ -100,9 +103,11 @@ public final class Disputes {
     }
 
     /**
-     * Applies the webhook of a loss for which a newer report is stored, as when we fetched the loss first. If it has another amount, the
-     * provider is asked. If it is later than all earlier webhooks of the loss, it may be a second loss, which lowers the balance even if
-     * operators dismissed the first. Returns whether the dispute's outflow has changed.
+     * Applies a "dispute lost" webhook that is older than the stored report, for example because we fetched the loss before the webhook
+     * arrived. Returns whether the dispute's outflow changed.
+     *
+     * <p>If the webhook has a different amount, we check with the provider. If it is newer than every earlier webhook about the loss, the
+     * dispute may have been lost a second time. The loss then lowers the balance even if operators dismissed the first one.
      */
     private static boolean applyLateLossEvent(
             LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
@@ -127,28 +132,30 @@ public final class Disputes {
     }
 
     /**
-     * Lowers the balance by a lost dispute that the caller reports. Returns whether the dispute is new or its amount has risen. If
-     * operators have dismissed the loss, a repeated report lowers the balance again, as unconfirmed: the same dispute may have been lost
-     * again.
+     * Deducts a lost dispute that the caller reports from the balance. Returns whether the dispute is new or its amount has increased.
+     *
+     * <p>If operators dismissed the loss and the caller reports it again, it is deducted again as unconfirmed, because the same dispute may
+     * have been lost a second time.
      */
     public static boolean storeCallerReportedChargeback(LockedPayment payment, String disputeId, Money lost) {
         PaymentsRecord row = payment.row;
-        // A caller's dispute ids are unique only within a payment. The colon keeps them apart from providers' ids.
+        // A caller's dispute IDs are unique only within a payment. The prefix prevents a collision with a provider's
+        // ID.
         String reference = "caller:" + disputeId + "@" + row.getCaller() + "/" + row.getPaymentId();
         Origin origin = payment.origin(ReportSource.CALLER, Origin.Grade.LATEST_PROOF, false);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, OutflowKind.DISPUTE, reference);
-        Money booked = outflow.outflow().amount();
-        if (booked == null) {
+        Money storedAmount = outflow.outflow().amount();
+        if (storedAmount == null) {
             var loss = new ReportedRefund(
                     reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
             outflow.applyReport(loss, origin, null);
             outflow.save();
             if (hasWinOrLossFromProviderOrFile(payment.sql, row)) {
-                Outflows.markCallerReportedChargebacksDoubtful(payment);
+                Outflows.flagCallerReportedChargebacks(payment);
             }
             return true;
         }
-        boolean isHigher = booked.minor() < lost.minor();
+        boolean isHigher = storedAmount.minor() < lost.minor();
         if (isHigher) {
             outflow.setAmount(lost);
         }
@@ -162,13 +169,13 @@ public final class Disputes {
 
     public static void setDisputedByCaller(LockedPayment payment, boolean disputed) {
         if (payment.row.getMarkedDisputed() && !disputed) {
-            // A call that is fetching the payment now may predate the dispute, so its answer must not allow a send.
+            // A read that is in progress may have started before the dispute, so its result must not allow a send.
             PaymentReads.invalidateRunningReads(payment);
         }
         payment.row.setMarkedDisputed(disputed);
     }
 
-    /** Closes an open dispute by the decision of two operators, until the provider reports it again. Leaves the balance as it is. */
+    /** Closes an open dispute after two operators decided to. A new report from the provider reopens it. The balance does not change. */
     public static void closeByOperatorDecision(LockedPayment payment, String disputeId) {
         payment.sql
                 .update(DISPUTE_REPORTS)
@@ -178,36 +185,41 @@ public final class Disputes {
         updateDisputeOpen(payment);
     }
 
-    /** Applies a settlement file's chargeback line. If the provider has named another payment for that dispute, the provider wins. */
+    /** Applies a chargeback line from a settlement file. If the line and the provider disagree about the payment, the provider wins. */
     public static void applySettlementLine(DSLContext sql, LockedOutflow outflow, Origin origin, ReportedRefund line) {
         List<String> ids =
                 DisputeReports.paymentIds(sql, origin.provider(), origin.account(), line.providerRefundId()).stream()
                         .limit(2)
                         .toList();
-        if (ids.isEmpty() || !nameDifferentPayments(ids, line.providerPaymentIds())) {
+        if (ids.isEmpty() || !identifyDifferentPayments(ids, line.providerPaymentIds())) {
             outflow.applyReport(line, origin, null);
             return;
         }
         outflow.applyReport(
                 new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
-        // The line may have the right payment and a wrong dispute id, so read the line's payment too.
-        PaymentReads.requestForOtherNamedPayments(sql, outflow.row(), line.providerPaymentIds());
+        // The line may have the right payment and a wrong dispute ID, so read the line's payment too.
+        PaymentReads.requestForOtherReportedPayments(sql, outflow.row(), line.providerPaymentIds());
     }
 
-    /** A payment has at most two ids at its provider, so a third id in a settlement line means another payment, even if one id matches. */
-    private static boolean nameDifferentPayments(List<String> providerIds, List<String> lineIds) {
+    /**
+     * A payment has at most two IDs at its provider. A third ID in a settlement line therefore means a different payment, even if another
+     * ID matches.
+     */
+    private static boolean identifyDifferentPayments(List<String> providerIds, List<String> lineIds) {
         return Collections.disjoint(providerIds, lineIds)
                 || (providerIds.size() == 2 && !providerIds.containsAll(lineIds));
     }
 
     /**
-     * Requests another read, and returns true, if the result of a read that lasted {@code took} may be outdated. That is so if a different
-     * report of the dispute arrived meanwhile, or if the read shows a win and operators confirmed the loss meanwhile.
+     * Requests another read and returns true if the read that just finished may be stale. A read is stale if a different report of the
+     * dispute arrived while it was running, or if it shows a win and operators confirmed the loss while it was running.
+     *
+     * @param took how long the read took
      */
     public static boolean readAgainIfOutdated(DSLContext sql, Payment.ProviderRef at, Dispute shown, Duration took) {
         LockedPayment payment = LockedPayment.lock(sql, at);
         Instant now = DatabaseClock.read(sql);
-        Function<Field<Instant>, Condition> meanwhile =
+        Function<Field<Instant>, Condition> duringRead =
                 time -> time.gt(now.minus(took)).and(time.lt(now));
         Money amount = shown.amount();
         Condition otherReport = DisputeReports.ofDispute(at, shown.id())
@@ -215,11 +227,11 @@ public final class Disputes {
                         .STATUS
                         .ne(shown.status())
                         .or(amount == null ? DSL.falseCondition() : DISPUTE_REPORTS.AMOUNT_MINOR.ne(amount.minor())))
-                .and(meanwhile.apply(DISPUTE_REPORTS.RECEIVED_AT));
+                .and(duringRead.apply(DISPUTE_REPORTS.RECEIVED_AT));
         Condition confirmedAgainstAWin = Outflows.hasReference(
                         at.provider(), at.account(), OutflowKind.DISPUTE, shown.id())
                 .and(OUTFLOWS.OVERRULED.isTrue())
-                .and(meanwhile.apply(OUTFLOWS.CONFIRMED_AT));
+                .and(duringRead.apply(OUTFLOWS.CONFIRMED_AT));
         if (payment == null
                 || !(sql.fetchExists(DISPUTE_REPORTS, otherReport)
                         || (shown.status() == Status.WON && sql.fetchExists(OUTFLOWS, confirmedAgainstAWin)))) {
@@ -229,14 +241,14 @@ public final class Disputes {
         return true;
     }
 
-    /** Moves an unconfirmed chargeback from the payment that a settlement file named to the one that the provider now names. */
+    /** Moves an unconfirmed chargeback from the payment given in a settlement file to the payment that the provider now reports. */
     private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.ProviderRef at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
                 Outflows.hasReference(at.provider(), at.account(), OutflowKind.DISPUTE, dispute.id()),
                 OUTFLOWS.PROVEN.isNull());
-        List<String> named = row == null ? List.of() : Outflows.paymentIds(row);
-        if (!named.isEmpty() && nameDifferentPayments(dispute.providerPaymentIds(), named)) {
+        List<String> storedIds = row == null ? List.of() : Outflows.paymentIds(row);
+        if (!storedIds.isEmpty() && identifyDifferentPayments(dispute.providerPaymentIds(), storedIds)) {
             var origin = new Origin(at.provider(), at.account(), ReportSource.EVENT, Origin.Grade.LATEST_PROOF, false);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.DISPUTE, dispute.id());
             outflow.applyReport(
@@ -251,7 +263,7 @@ public final class Disputes {
         }
     }
 
-    /** Updates the payment after a new report was saved. {@code earlier}: the dispute's reports before that one. */
+    /** Updates the payment after a new report was saved. {@code earlier} holds the dispute's previous reports. */
     private static void applyNewReport(
             LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean fromRead) {
         List<DisputeReportsRecord> reports = DisputeReports.findAll(payment.sql, payment.providerRef(), dispute.id());
@@ -260,7 +272,7 @@ public final class Disputes {
 
         updateDisputeOpen(payment);
         if (changed && !fromRead && status != Status.WON) {
-            Outflows.explainUnnamedDispute(payment);
+            Outflows.reversePlaceholderDispute(payment);
         }
 
         boolean outflowChanged = false;
@@ -273,15 +285,15 @@ public final class Disputes {
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
             Cases.reopenAccepted(payment.sql, payment.row);
-            Outflows.markCallerReportedChargebacksDoubtful(payment);
+            Outflows.flagCallerReportedChargebacks(payment);
         }
-        // If a win or a loss has changed, ask the provider again, because the order of reports is uncertain: webhooks
-        // and our calls are dated by different clocks, and a slow response can be older than a webhook.
+        // If a win or a loss has changed, check with the provider, because we cannot be sure of the order of reports.
+        // Webhooks and our own calls are dated by different clocks, and a slow response can be older than a webhook.
         boolean changesResult = (changed || outflowChanged)
                 && !earlier.isEmpty()
                 && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
-        // Ask again after a win that raises the balance, too: the win may be older than a second chargeback in a
-        // settlement file.
+        // Also check after a win that raises the balance. The win may be older than a second chargeback in a settlement
+        // file.
         boolean raisesBalance = outflowChanged && status == Status.WON;
         if (status != dispute.status()
                 || changesResult
@@ -314,8 +326,8 @@ public final class Disputes {
                 boolean raisesBalance =
                         updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
                 boolean changesResult = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
-                // Ask the provider about every win or loss. If it raises the balance or reports conflict, sends stop
-                // meanwhile.
+                // Verify every win or loss with the provider. If the result raises the balance or the reports conflict,
+                // stop sends until then.
                 if (raisesBalance || changesResult || DisputeReports.isResultAmbiguous(reports)) {
                     PaymentReads.requestAndStopSends(payment);
                 } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
@@ -332,11 +344,11 @@ public final class Disputes {
     }
 
     /**
-     * Confirms the dispute's outflow if the dispute is lost, and reverses it if it is won. A dispute that was never lost has an outflow
-     * only if a settlement file shows a chargeback. Returns whether the outflow has changed.
+     * Confirms the dispute's outflow if the dispute is lost, and reverses the outflow if it is won. A dispute that was never lost has an
+     * outflow only if a settlement file shows a chargeback. Returns whether the outflow changed.
      *
-     * @param isFreshReport whether the win or loss has just been reported. A loss then overrides any decision of operators about the
-     *     outflow, and a win overrides a decision that is older than the win
+     * @param isFreshReport whether the win or loss has just been reported. A fresh loss overrides any decision that operators made about
+     *     the outflow. A fresh win overrides only decisions made before the win
      */
     private static boolean updateOutflow(
             LockedPayment locked, List<DisputeReportsRecord> reports, boolean isFreshReport) {
@@ -376,7 +388,7 @@ public final class Disputes {
         boolean changed = outflow.save();
 
         if (!was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            Outflows.markCallerReportedChargebacksDoubtful(locked);
+            Outflows.flagCallerReportedChargebacks(locked);
         }
         return changed;
     }

@@ -10,12 +10,15 @@ import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the caller of money that left its payment other than by its refunds: {@code outside.booked} and {@code outside.reversed}. */
+/**
+ * Publishes {@code external.recorded} and {@code external.reversed}. These events notify the caller of external refunds, chargebacks and manual
+ * payouts.
+ */
 final class ExternalMoneyEvents {
 
     private ExternalMoneyEvents() {}
 
-    /** {@code moved}: whether the outflow (a refund, chargeback or transfer) now belongs to another payment than before. */
+    /** Publishes the events for one change of an outflow. {@code moved} is true if the outflow now belongs to a different payment. */
     static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
         if (Outflows.toOutflow(after).isHistory()) {
             // The caller declared this earlier refund itself, so it needs no event.
@@ -25,14 +28,14 @@ final class ExternalMoneyEvents {
         boolean isExternal = isAnnouncedAsExternalMoney(after);
         if (wasExternal && (!isExternal || moved)) {
             OutboxWriter.publish(
-                    sql, "outside.reversed", before, secondPaymentId(sql, before), OutflowState.REVERSED, now);
+                    sql, "external.reversed", before, secondPaymentId(sql, before), OutflowState.REVERSED, now);
         }
         Outflow is = Outflows.toOutflow(after);
         if (isExternal
                 && (!wasExternal
                         || moved
                         || !Objects.equals(Outflows.toOutflow(before).amount(), is.amount()))) {
-            OutboxWriter.publish(sql, "outside.booked", after, secondPaymentId(sql, after), is.state(), now);
+            OutboxWriter.publish(sql, "external.recorded", after, secondPaymentId(sql, after), is.state(), now);
         }
     }
 
@@ -41,7 +44,7 @@ final class ExternalMoneyEvents {
                 .secondId();
     }
 
-    /** False for the provider's refund that pays a refund request of the caller, because that request has its own events. */
+    /** False for a provider refund that pays one of the caller's refund requests, because that request has its own events. */
     private static boolean isAnnouncedAsExternalMoney(OutflowsRecord row) {
         Outflow outflow = Outflows.toOutflow(row);
         return row.getCaller() != null

@@ -26,11 +26,10 @@ import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row of an outflow (a refund, chargeback or transfer that took money from a payment), locked for one transaction after its
- * {@link LockedPayment}. Change it, then {@link #save} it. Not thread-safe.
+ * The row of an {@link Outflow} (a refund, chargeback or manual payout), locked for one transaction. Lock its {@link LockedPayment} first,
+ * make your changes, and then call {@link #save}. Not thread-safe.
  *
- * <p>A <em>proof</em> is a report that we trust, such as the response to our own call. A <em>hint</em>, such as most webhooks or a settlement
- * file's line, must be checked by a lookup at the provider.
+ * <p>{@link OutflowStatus} explains how trusted reports (proofs) and unverified reports (hints) change an outflow.
  */
 public final class LockedOutflow {
 
@@ -50,13 +49,16 @@ public final class LockedOutflow {
         this.rowAsLocked = row.original();
     }
 
-    /** Locks by an id that was read from this database, so the row exists. */
+    /** Locks an existing outflow. The ID must have been read from this database. */
     public static LockedOutflow lock(DSLContext sql, long id) {
         lockPayment(sql, sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(id)));
         return Objects.requireNonNull(lock(sql, OUTFLOWS.ID.eq(id)));
     }
 
-    /** Locks the outflow, or inserts it as one that does not lower the balance yet. First lock the payment that it should belong to. */
+    /**
+     * Locks the outflow, and inserts it first if it is new. A new outflow does not lower the balance yet. Lock its payment before calling
+     * this.
+     */
     public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, OutflowKind kind, String reference) {
         Condition which =
                 Outflows.ofAccount(origin.provider(), origin.account(), kind).and(OUTFLOWS.REFERENCE.eq(reference));
@@ -95,8 +97,10 @@ public final class LockedOutflow {
     }
 
     /**
-     * Inserts the confirmed outflow of an open refund that has no other. Returns false if that outflow exists already. The refund's
-     * reservation covers the money, so the balance changes only when the refund is completed, which must follow in this transaction.
+     * Inserts the confirmed outflow for an open refund that has no outflow yet. Returns false if the row already exists.
+     *
+     * <p>The balance does not change here, because the refund's reservation already covers the amount. The refund must be completed in the
+     * same transaction.
      */
     public static boolean tryInsertSucceededRefund(
             LockedPayment payment, RefundJobsRecord job, ReportSource source, Instant now) {
@@ -141,8 +145,8 @@ public final class LockedOutflow {
     /**
      * Applies a report about this outflow. A hint may only add to what is known, while a proof replaces it.
      *
-     * @param job the locked refund that the report names; null if it names none
-     * @return false if the provider has proven before that this outflow pays another refund; the report then only causes a lookup
+     * @param job the locked refund that the report refers to, or null
+     * @return false if the provider has already confirmed that this outflow pays a different refund. The report then only triggers a lookup
      */
     public boolean applyReport(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         OutflowStatus status = outflow().status();
@@ -152,21 +156,21 @@ public final class LockedOutflow {
             setStatusAfterHint(status.afterHint(Status.UNKNOWN, refutable, true, now));
             return false;
         }
-        // A settlement line may have the right payment and a wrong refund id. So if the outflow moves away from the
-        // payment that a file or an operator named, we ask the provider for that payment's refunds.
+        // A settlement line may have the right payment but the wrong refund ID. So if the outflow moves off the payment
+        // that a file or an operator specified, we fetch that payment's refunds from the provider.
         boolean mayBeMisplaced =
                 status.proven() == null && (refutable || outflow().source().isSettlementFileOrOperator());
-        List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
+        List<String> previousPaymentIds = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
         if (origin.grade() == Origin.Grade.HINT || report.status() == Status.UNKNOWN) {
             Money stored = outflow().amount();
             if (status.proven() == null) {
-                takePaymentAndAmountFromHint(report, origin, job);
-                PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
-                PaymentReads.requestForOtherNamedPayments(
+                updatePaymentAndAmountFromHint(report, origin, job);
+                PaymentReads.requestForOtherReportedPayments(sql, row, previousPaymentIds);
+                PaymentReads.requestForOtherReportedPayments(
                         sql, row, refutable ? report.providerPaymentIds() : List.of());
             }
-            // An unchecked "succeeded" with another payment or amount than operators decided on does not back their
-            // decision. It is stored as "unknown", which causes a lookup.
+            // An unverified "succeeded" does not support the operators' decision if its payment or amount differs from
+            // theirs. Store it as "unknown", which triggers a lookup.
             boolean differs = !paymentKey(rowAsLocked).equals(paymentKey(row))
                     || !Objects.equals(stored, outflow().amount());
             Status hintedStatus = status.overruled() && differs && report.status() == Status.SUCCEEDED
@@ -176,13 +180,13 @@ public final class LockedOutflow {
             return true;
         }
         linkToPayment(report.providerPaymentIds(), job, true);
-        PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
+        PaymentReads.requestForOtherReportedPayments(sql, row, previousPaymentIds);
         if (report.amount() != null) {
             setAmount(report.amount());
         }
         // If operators have dismissed a refund and a webhook then says that it succeeded, it must lower the balance
-        // again. If they have confirmed it and a webhook says that it failed, they must look again. afterProof
-        // ignores a status that the provider has proven before, so call afterHint first.
+        // again. If they have confirmed it and a webhook says that it failed, they must review it again. afterProof
+        // ignores a status that the provider has already confirmed, so call afterHint first.
         if (origin.source() == ReportSource.EVENT
                 && outflow().kind() == OutflowKind.REFUND
                 && status.overruled()
@@ -192,9 +196,8 @@ public final class LockedOutflow {
         }
         setStatus(status.afterProof(
                 report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
-        // The response to our call may be older than the stored status. If one says "pending" and the other
-        // "succeeded",
-        // only a new lookup tells which is current.
+        // The response to our call may be older than the stored status. If one says "pending" and the other says
+        // "succeeded", only a new lookup can show which is current.
         boolean mayBeOutdated = origin.source() == ReportSource.SEND
                 || (origin.source() == ReportSource.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
         boolean disagree = report.status() == Status.SUCCEEDED
@@ -206,29 +209,31 @@ public final class LockedOutflow {
         return true;
     }
 
-    /** Requests another lookup of the outflow at the provider, because the provider's last answer may be out of date. */
+    /** Requests another lookup of the outflow, because the provider's last response may be stale. */
     public void requestLookup(Origin origin) {
         setStatusAfterHint(outflow().status().afterHint(Status.PENDING, false, origin.failureIsFinal(), now));
     }
 
     /**
-     * Takes the payment and the amount from an unchecked report, which fills in what is unknown and may raise the amount. The provider's
-     * report also replaces what a settlement file or an operator said: if a file has 30.00 and the webhook 25.00, the amount is 25.00. A
-     * file's line changes nothing that two operators have decided, and sets no amount that the provider has left unknown.
+     * Updates the payment and the amount from an unverified report. Such a report can fill in missing values and increase the amount.
+     *
+     * <p>A report from the provider also replaces values from a settlement file or an operator. For example, if a file says 30.00 and a
+     * webhook says 25.00, the amount becomes 25.00. A settlement line never changes what two operators have decided, and never sets an
+     * amount that the provider left unknown.
      */
-    private void takePaymentAndAmountFromHint(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
+    private void updatePaymentAndAmountFromHint(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         boolean fromProvider = !origin.source().isSettlementFileOrOperator();
         boolean onlyFromFileOrOperator = outflow().source().isSettlementFileOrOperator() && !row.getOverruled();
-        boolean namesPayment = job != null || !report.providerPaymentIds().isEmpty();
-        boolean corrects = fromProvider && onlyFromFileOrOperator && namesPayment;
-        // A report that names our refund but no payment does not move an outflow that the provider put on another
-        // payment.
+        boolean identifiesPayment = job != null || !report.providerPaymentIds().isEmpty();
+        boolean corrects = fromProvider && onlyFromFileOrOperator && identifiesPayment;
+        // If the provider has put the outflow on another payment, a report that identifies only our refund does not
+        // move it back.
         boolean staysOnItsPayment = job != null
                 && report.providerPaymentIds().isEmpty()
                 && !onlyFromFileOrOperator
                 && row.getCaller() != null
                 && !paymentKey(row).equals(List.of(job.getCaller(), job.getPaymentId()));
-        // A settlement line with only one of the payment's two provider ids must not erase the other, which may be
+        // A settlement line with only one of the payment's two provider IDs must not erase the other, which may be
         // registered later.
         boolean addsNoId = job == null
                 && row.getCaller() == null
@@ -236,10 +241,10 @@ public final class LockedOutflow {
         boolean maySetPayment = fromProvider
                 ? mayProviderReportChangePayment(report)
                 : !addsNoId && maySettlementLineChangePayment(report, onlyFromFileOrOperator);
-        if (namesPayment && !staysOnItsPayment && maySetPayment) {
+        if (identifiesPayment && !staysOnItsPayment && maySetPayment) {
             boolean preferPaymentIds = fromProvider
                     && job != null
-                    && Outflows.namesAnotherRegisteredPayment(
+                    && Outflows.identifiesAnotherRegisteredPayment(
                             sql, row, report.providerPaymentIds(), job.getCaller(), job.getPaymentId());
             linkToPayment(report.providerPaymentIds(), job, preferPaymentIds);
         }
@@ -262,20 +267,21 @@ public final class LockedOutflow {
     }
 
     /**
-     * Whether an unchecked webhook or list may change the outflow's payment. An outflow that operators have confirmed moves only to another
-     * registered payment: they may have entered the id of a refund of that other payment, whose balance must then fall and sends stop.
+     * Whether an unverified webhook or list entry may move the outflow to another payment. If operators have confirmed the outflow, it
+     * moves only to a registered payment. They may have entered the ID of one of that payment's refunds by mistake, in which case that
+     * payment's balance must go down and its sends must stop.
      */
     private boolean mayProviderReportChangePayment(ReportedRefund report) {
         return !row.getOverruled()
                 || !outflow().lowersBalance()
                 || (row.getCaller() != null
-                        && Outflows.namesAnotherRegisteredPayment(
+                        && Outflows.identifiesAnotherRegisteredPayment(
                                 sql, row, report.providerPaymentIds(), row.getCaller(), row.getPaymentId()));
     }
 
     /**
-     * Whether a settlement line may change the outflow's payment. A line never takes an outflow off a registered payment whose balance it
-     * lowers. The line of a failed refund does not take such an outflow off an unregistered payment either.
+     * Whether a settlement line may move the outflow to another payment. A line never moves an outflow off a registered payment whose
+     * balance it lowers. A line about a failed refund does not move such an outflow off an unregistered payment either.
      */
     private boolean maySettlementLineChangePayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
         boolean mayMove = onlyFromFileOrOperator
@@ -286,25 +292,25 @@ public final class LockedOutflow {
                         && Outflows.paymentIds(row).isEmpty());
     }
 
-    /** Links the outflow to {@code job}, or else to the payment with these ids. If both are given and disagree, the flag decides. */
+    /** Links the outflow to {@code job}, or else to the payment with these IDs. If they disagree, {@code preferPaymentIds} decides. */
     private void linkToPayment(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean preferPaymentIds) {
         boolean onItsPayment =
-                job != null && (!preferPaymentIds || paymentIds.isEmpty() || mayNamePaymentOf(job, paymentIds));
+                job != null && (!preferPaymentIds || paymentIds.isEmpty() || mayIdentifyPaymentOf(job, paymentIds));
         if (onItsPayment) {
             linkToRefund(Objects.requireNonNull(job));
         } else if (!paymentIds.isEmpty()) {
             row.setProviderPaymentId(paymentIds.getFirst());
             row.setOtherPaymentId(paymentIds.size() < 2 ? null : paymentIds.getLast());
-            // Write the ids before looking for the payment. A concurrent registration that we miss then waits for this
-            // row, and attaches the outflow itself.
+            // Write the IDs before looking for the payment. If we miss a concurrent registration, it waits for this row
+            // and then attaches the outflow itself.
             sql.update(OUTFLOWS)
                     .set(OUTFLOWS.PROVIDER_PAYMENT_ID, row.getProviderPaymentId())
                     .set(OUTFLOWS.OTHER_PAYMENT_ID, row.getOtherPaymentId())
                     .where(OUTFLOWS.ID.eq(row.getId()))
                     .execute();
-            List<LockedPayment> named =
+            List<LockedPayment> payments =
                     LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
-            setPayment(named.isEmpty() ? null : named.getFirst().row);
+            setPayment(payments.isEmpty() ? null : payments.getFirst().row);
             if (!Outflows.isRefundLinkTrusted(rowAsLocked)) {
                 unlinkFromRefund();
             }
@@ -312,21 +318,22 @@ public final class LockedOutflow {
     }
 
     /**
-     * Whether these may be the provider's ids of the refund's payment. For example, Adyen rejects 30.00, the caller corrects the payment's
-     * id, and Adyen then pays the 30.00 under the old id. They stay with their refund, where they open a case and stop its replacement.
+     * Whether these provider IDs may refer to the refund's payment, including an ID that has since been corrected. For example, Adyen
+     * declines a refund of 30.00, the caller corrects the payment's ID, and Adyen then pays the 30.00 under the old ID after all. The money
+     * stays linked to its refund, so it opens a case and stops the replacement refund from being sent.
      */
-    private boolean mayNamePaymentOf(RefundJobsRecord job, List<String> paymentIds) {
+    private boolean mayIdentifyPaymentOf(RefundJobsRecord job, List<String> paymentIds) {
         PaymentsRecord payment = LockedPayment.lockExisting(sql, job.getCaller(), job.getPaymentId()).row;
         boolean wasSentToOldId = job.getFirstSentAt() != null
                 && payment.getIdCorrectedAt() != null
                 && job.getFirstSentAt().isBefore(payment.getIdCorrectedAt());
         return paymentIds.contains(payment.getProviderPaymentId())
                 || (wasSentToOldId
-                        && !Outflows.namesAnotherRegisteredPayment(
+                        && !Outflows.identifiesAnotherRegisteredPayment(
                                 sql, row, paymentIds, job.getCaller(), job.getPaymentId()));
     }
 
-    /** Moves the outflow to this payment, which unlinks it from any refund of another payment. Null for an unregistered payment. */
+    /** Moves the outflow to this payment, and unlinks it from any refund of the previous payment. Pass null for an unregistered payment. */
     public void setPayment(@Nullable PaymentsRecord payment) {
         boolean same = payment != null
                 && payment.getCaller().equals(row.getCaller())
@@ -338,7 +345,10 @@ public final class LockedOutflow {
         }
     }
 
-    /** Takes the outflow off a payment whose provider id is being corrected. A payment later registered under this old id gets it. */
+    /**
+     * Detaches the outflow from a payment whose provider ID is being corrected. If a payment is later registered under the old ID, the
+     * outflow attaches to that payment.
+     */
     void detachFromPayment(String providerPaymentId) {
         if (row.getProviderPaymentId() == null) {
             row.setProviderPaymentId(providerPaymentId);
@@ -346,9 +356,24 @@ public final class LockedOutflow {
         setPayment(null);
     }
 
-    /** Marks it as an earlier refund that the caller declared: it lowers the balance, and the shop's later requests have seen it. */
+    /**
+     * Marks the outflow as an earlier refund that the caller declared. It lowers the balance, but does not make the shop's later requests
+     * possible duplicates.
+     */
     public void markAsDeclaredEarlierRefund() {
         row.setSource(ReportSource.HISTORY);
+    }
+
+    /**
+     * Gives a refund that was declared without an ID the provider's ID, unless another outflow has that ID. Otherwise the provider's webhook
+     * would add the same refund again, and operators might dismiss the copy that pays a request here, which would then be sent.
+     */
+    public void addProviderRefundId(String id) {
+        if (row.getKind() == OutflowKind.REFUND
+                && !outflow().hasProviderRefundId()
+                && Outflows.findRefund(sql, row.getProvider(), row.getProviderAccount(), id) == null) {
+            row.setReference(id);
+        }
     }
 
     /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsDeclaredEarlierRefund}. */
@@ -381,11 +406,11 @@ public final class LockedOutflow {
         row.setBookedAt(null);
     }
 
-    /** Records this outflow as the money by which the locked refund succeeded, in place of any outflow that was recorded so before. */
+    /** Records that the locked refund succeeded through this outflow. Replaces any outflow that was previously recorded for the refund. */
     public void recordAsPayoutOf(RefundJobsRecord job, Instant at) {
-        boolean madeExternal = row.getJobId() == null && outflow().lowersBalance();
+        boolean isExternalRefund = row.getJobId() == null && outflow().lowersBalance();
         linkToRefund(job);
-        row.setAssigned(row.getAssigned() || madeExternal);
+        row.setAssigned(row.getAssigned() || isExternalRefund);
         Outflows.clearPayoutMarkOfRefund(sql, job);
         row.setBookedAt(at);
     }
@@ -395,13 +420,13 @@ public final class LockedOutflow {
         row.setCurrency(amount == null ? null : amount.currency());
     }
 
-    /** Sets the status after an unchecked report. If that report contradicts our records, {@link #save} makes a lookup due. */
+    /** Sets the status after an unverified report. If the report contradicts our records, {@link #save} schedules a lookup. */
     public void setStatusAfterHint(OutflowStatus status) {
         needsNewLookup |= status.hasContradictingHint();
         setStatus(status);
     }
 
-    /** From now on the outflow is looked up periodically, even after the provider has confirmed it. */
+    /** Starts looking the outflow up periodically, even if the provider has already confirmed it. */
     public void startPolling() {
         row.setWatched(true);
         needsNewLookup |= row.getNextLookupAt() == null;
@@ -411,19 +436,19 @@ public final class LockedOutflow {
         Outflows.setStatus(row, status);
     }
 
-    /** If {@link #save} makes a lookup due, it is due at this time instead of now. */
+    /** Delays any lookup that {@link #save} schedules until this time. */
     public void lookUpNoEarlierThan(Instant time) {
         newLookupAt = time;
     }
 
-    /** Ends the current lookup, and schedules the next after {@code wait}. If {@code wait} is null, it schedules none. */
+    /** Finishes the current lookup and schedules the next one after {@code wait}. Pass null to stop the lookups. */
     public void lookUpAgainAfter(@Nullable Duration wait) {
         needsNewLookup = false;
 
         row.setNextLookupAt(wait == null ? null : now.plus(wait));
     }
 
-    /** Claims a lookup: raises {@code attempt}, which invalidates earlier claims, and postpones the next lookup by {@code lease}. */
+    /** Claims a lookup: increments {@code attempt}, which invalidates earlier claims, and postpones the next lookup by {@code lease}. */
     public void claimLookup(Duration lease) {
         row.setAttempt(row.getAttempt() + 1);
         row.setNextLookupAt(now.plus(lease));
@@ -439,12 +464,13 @@ public final class LockedOutflow {
     }
 
     /**
-     * Writes the row, updates the payment's balance and publishes the caller's event. Call it once. Returns whether a fact has changed on
-     * which the balance, a question for operators or an operator's decision depends.
+     * Writes the row, updates the payment's balance and publishes the caller's event. Call it only once.
+     *
+     * @return whether anything changed that affects the balance, a case or an operator's decision
      */
     public boolean save() {
         Outflow was = Outflows.toOutflow(rowAsLocked);
-        // If the provider gives no date, HistoryMatching uses the time at which we first heard of the outflow.
+        // If the provider gives no date, HistoryMatching uses the time at which the outflow was first reported.
         keepEarliestCreationTime(rowAsLocked.getHintedAt());
         keepEarliestCreationTime(was.countedAt());
         Outflow is = outflow();
@@ -469,9 +495,9 @@ public final class LockedOutflow {
         if (was.lowersBalance() && !is.lowersBalance()) {
             row.setReversedAt(now);
         }
-        // An earlier refund that the caller declared stops no send. It loses that exemption once it comes back or
-        // changes. For example, it comes back, the caller asks for the money again, and the provider then pays the old
-        // refund after all.
+        // An earlier refund that the caller declared never blocks a send, but it loses that exemption once it is
+        // returned or changes. For example, the refund is returned, the caller requests the money again, and the
+        // provider then pays the old refund after all.
         if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
             row.setSource(ReportSource.CALLER);
         }
@@ -482,7 +508,7 @@ public final class LockedOutflow {
         } else if (needsNewLookup || moved || (hadNoLookupScheduled && (changed || !was.needsLookup()))) {
             row.setNextLookupAt(newLookupAt);
         }
-        // Raising attempt discards the result of a lookup that is under way, which may be older than this change.
+        // Incrementing attempt discards the result of any lookup in progress, which may be older than this change.
         if (changed || needsNewLookup) {
             row.setAttempt(row.getAttempt() + 1);
         }
@@ -503,7 +529,8 @@ public final class LockedOutflow {
         if (payment == null || !changed) {
             return;
         }
-        // The payout of an open refund is in no sum of the balance, but is in the provider's total.
+        // The outflow of an open refund is not part of any balance column, but it is part of the provider's refunded
+        // total.
         if (isNewlyReversed()) {
             payment.note(PaymentChange.PAID_OUT);
         }

@@ -35,14 +35,12 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment, locked for one transaction. Every transaction that can move or stop money takes this lock first, and decides from the
- * payment's <em>books</em>: its refunds and its outflows (all money that has left it). Before the commit, {@link #flush} stores the
- * resulting balance and <em>cases</em> (questions for operators). Not thread-safe.
+ * A payment that is locked for one transaction. Every transaction that can move or stop money takes this lock first, and then decides from
+ * the payment's refunds and outflows ({@link PaymentBooks}). Before the commit, {@link #flush} stores the resulting balance and cases. Not
+ * thread-safe.
  *
- * <p>A payment is <em>plain</em> if only the caller's own refunds have taken money from it, each as it was sent, and it has no case.
- *
- * <p>A transaction waits only for its first lock, so two transactions cannot deadlock. For example, a webhook moves a refund from one
- * payment to another, and the second payment is busy. The transaction then starts again, and locks both in the order of their ids.
+ * <p>To avoid deadlocks, a transaction waits only for its first lock. For example, a webhook moves a refund from one payment to another,
+ * and the second payment is already locked. Instead of waiting, the transaction restarts and locks both payments in ID order.
  */
 public final class LockedPayment {
 
@@ -77,7 +75,7 @@ public final class LockedPayment {
         }
     }
 
-    /** Call it before taking a row lock. Returns true for the transaction's first lock, which is the only one that it may wait for. */
+    /** Call this before taking a row lock. Returns true for the transaction's first lock, which is the only lock that it may wait for. */
     public static boolean noteLockAndMayWait(DSLContext sql) {
         TransactionLocks locks = TransactionLocks.of(sql);
         boolean isFirstLock = locks.isFirstLock;
@@ -104,23 +102,26 @@ public final class LockedPayment {
         return Objects.requireNonNull(lock(sql, caller, paymentId), "payments are never deleted");
     }
 
-    /** Locks the payment with this id at the provider; null if it is not registered. */
+    /** Locks the payment with this ID at the provider; null if it is not registered. */
     public static @Nullable LockedPayment lock(DSLContext sql, Payment.ProviderRef at) {
         List<LockedPayment> found = lock(sql, at.provider(), at.account(), List.of(at.providerPaymentId()));
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    /** Locks those of an account's payments that are registered. An uncommitted registration counts as a lock held by others. */
+    /**
+     * Locks the registered payments among these IDs. A registration that is not committed yet behaves like a lock held by another
+     * transaction.
+     */
     public static List<LockedPayment> lock(
             DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
         Map<Payment.ProviderRef, LockedPayment> held = TransactionLocks.of(sql).held;
-        List<Payment.ProviderRef> named = providerPaymentIds.stream()
+        List<Payment.ProviderRef> refs = providerPaymentIds.stream()
                 .distinct()
                 .sorted()
                 .map(id -> new Payment.ProviderRef(provider, account, id))
                 .toList();
         List<Payment.ProviderRef> missing =
-                named.stream().filter(at -> !held.containsKey(at)).toList();
+                refs.stream().filter(at -> !held.containsKey(at)).toList();
         if (!missing.isEmpty()) {
             Condition which = DSL.and(
                     PAYMENTS.PROVIDER.eq(provider),
@@ -130,7 +131,7 @@ public final class LockedPayment {
                             .toList()));
             lock(sql, PAYMENTS.forceIndex("uk_payments_one_owner"), which, () -> missing);
         }
-        return named.stream().filter(held::containsKey).map(held::get).toList();
+        return refs.stream().filter(held::containsKey).map(held::get).toList();
     }
 
     private static List<LockedPayment> lock(
@@ -160,7 +161,7 @@ public final class LockedPayment {
         return sql.select(PAYMENTS.fields()).select(DatabaseClock.NOW).from(payments);
     }
 
-    /** The transaction's one object for a row that it has locked. */
+    /** Returns the object for a row that this transaction has locked. There is exactly one object per row and transaction. */
     private static LockedPayment hold(DSLContext sql, Record selected) {
         PaymentsRecord row = selected.into(PAYMENTS);
         Instant now = selected.get(DatabaseClock.NOW);
@@ -173,13 +174,13 @@ public final class LockedPayment {
 
     /**
      * Stores a new payment, and applies what the provider reported about it before its registration, such as refunds and disputes. Throws
-     * {@link DuplicateKeyException} if the caller's id or the provider's id of the payment is registered already.
+     * {@link DuplicateKeyException} if the caller's ID or the provider's ID of the payment is registered already.
      */
-    public static StoredPayment insert(DSLContext sql, Payment payment, FileClaims claims) {
+    public static StoredPayment insert(DSLContext sql, Payment payment, FieldsFromFile fromFile) {
         noteLockAndMayWait(sql);
         PaymentsRecord row = PaymentTables.newRow(payment);
-        row.setIdFromFile(claims.id());
-        row.setAmountFromFile(claims.amount());
+        row.setIdFromFile(fromFile.id());
+        row.setAmountFromFile(fromFile.amount());
         sql.insertInto(PAYMENTS)
                 .set(row)
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
@@ -189,7 +190,7 @@ public final class LockedPayment {
                 : StoredPayment.of(row);
     }
 
-    /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
+    /** Applies the reports that arrived for this provider ID before the payment was registered. Returns whether there were any. */
     private static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
         boolean any = Outflows.attachEarlierOutflows(sql, at);
         any |= PaymentReads.applyRequestFromBeforeRegistration(sql, at);
@@ -207,9 +208,10 @@ public final class LockedPayment {
     }
 
     /**
-     * Replaces the registration. If the provider's id changes, the payment loses the outflows and disputes of the old id, and gets those of
-     * the new id. The failed outflows of its own sends stay, so that a late report about one still finds its refund. Throws
-     * {@link DuplicateKeyException} if the new id is registered already.
+     * Replaces the payment's registration. If the provider ID changes, the outflows and disputes of the old ID are detached, and those of
+     * the new ID are attached. The failed outflows of our own sends stay attached, so that a late report still finds its refund.
+     *
+     * @throws DuplicateKeyException if the new provider ID is already registered
      */
     public void replaceRegistration(Payment payment) {
         boolean moves = !payment.providerRef().equals(providerRef());
@@ -231,7 +233,7 @@ public final class LockedPayment {
         }
         if (moves || !Objects.equals(payment.seller(), row.getSeller())) {
             row.setIdCorrectedAt(DatabaseClock.read(sql));
-            // We may be fetching the old payment from the provider right now. That answer must not allow a send.
+            // A read of the old payment may be in progress. Its result must not allow a send.
             PaymentReads.invalidateRunningReads(this);
         }
         copyRegistrationToRow(row, payment);
@@ -244,9 +246,11 @@ public final class LockedPayment {
     }
 
     /**
-     * Registers the payment for another caller, under the same id, with its outflows and disputes. This row stays behind as
-     * {@linkplain Payment#isMovedAway moved away}. None of its refunds may be open or have been sent, and the other caller must have no
-     * payment of this id, unless that is moved away too.
+     * Moves the payment, with its outflows and disputes, to another caller under the same ID. This row remains and is
+     * {@linkplain Payment#isMovedAway marked as moved}.
+     *
+     * <p>The payment must have no open or sent refunds. The other caller must not have a payment with this ID, unless that payment is
+     * marked as moved too.
      */
     public void moveTo(Caller caller, long resolutionId) {
         Payment was = PaymentTables.toPayment(row);
@@ -257,49 +261,48 @@ public final class LockedPayment {
         row.setMarkedDisputed(false);
         replaceRegistration(was.asMovedAwayBy(resolutionId));
 
-        LockedPayment leftEarlier = lock(sql, caller.value(), was.paymentId());
-        if (leftEarlier == null) {
-            insert(sql, moved, new FileClaims(before.getIdFromFile(), before.getAmountFromFile()));
+        LockedPayment placeholder = lock(sql, caller.value(), was.paymentId());
+        if (placeholder == null) {
+            insert(sql, moved, new FieldsFromFile(before.getIdFromFile(), before.getAmountFromFile()));
         } else {
-            leftEarlier.replaceRegistration(moved);
+            placeholder.replaceRegistration(moved);
         }
         LockedPayment target = lockExisting(sql, caller.value(), was.paymentId());
 
         target.setMarkedDisputed(before.getMarkedDisputed());
-        // A read that began before the move finds the new row by the provider's id, and must not count as current.
+        // A read that started before the move would find the new row by its provider ID. It must not count as current.
         target.row.setReadVersion(Math.max(before.getReadVersion(), target.row.getReadVersion()) + 1);
         if (before.getReadDueAt() != null) {
             PaymentReads.scheduleInBackground(target);
         }
     }
 
-    /** A copy of the row, with this transaction's changes so far. Changing the copy changes nothing, and later changes do not show in it. */
+    /** Returns a detached copy of the row, including the changes that this transaction has made so far. */
     public PaymentsRecord row() {
         PaymentsRecord copy = row.into(PAYMENTS);
         copy.detach();
         return copy;
     }
 
-    /** Null unless the payment has got the caller's own id after it was stored under another. */
+    /** The caller's own ID for a payment that was first stored under a different ID; otherwise null. */
     public @Nullable String secondId() {
         return row.getSecondId();
     }
 
     /**
-     * Gives the payment a second id. If another payment of the caller has that id, this returns false or throws
+     * Gives the payment a second ID. If another payment of the caller has that ID, this returns false or throws
      * {@link DuplicateKeyException}, and the transaction must be rolled back.
      */
     public boolean trySetSecondId(String secondId) {
         row.setSecondId(secondId);
         flush();
-        // The unique key does not cover the first id of a payment that has two. Checking after the update leaves no
-        // race,
-        // because the update keeps new payments from taking the id.
+        // The unique key does not cover the first ID of a payment that has two IDs, so check that here. Checking after
+        // the update is safe from races, because the update stops new payments from taking the ID.
         return PaymentTables.find(sql, row.getCaller(), secondId) == null;
     }
 
-    /** The caller has registered the payment itself, so a later registration is no correction. */
-    public void clearFileClaims() {
+    /** Records that the caller has confirmed the fields that came from a file. Later registrations can no longer correct them. */
+    public void clearFieldsFromFile() {
         if (row.getIdFromFile() || row.getAmountFromFile()) {
             row.setIdFromFile(false);
             row.setAmountFromFile(false);
@@ -311,7 +314,7 @@ public final class LockedPayment {
         row.setMarkedDisputed(disputed);
     }
 
-    /** Stores the most that the provider refunds of the payment in total, or null for no limit. Ignores another currency. */
+    /** Stores the maximum total that the provider will refund for this payment. Null, or an amount in another currency, means no limit. */
     public void setProviderLimit(@Nullable Money limit) {
         Long minor = limit != null && limit.currency().equals(row.getCurrency()) ? Long.valueOf(limit.minor()) : null;
         if (!Objects.equals(minor, row.getProviderLimitMinor())) {
@@ -320,7 +323,7 @@ public final class LockedPayment {
         }
     }
 
-    /** The payment and its balance, as this transaction has left them so far. */
+    /** Returns the payment and its balance, including the changes that this transaction has made so far. */
     public StoredPayment snapshot() {
         flush();
         return StoredPayment.of(row);
@@ -334,22 +337,25 @@ public final class LockedPayment {
         return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
     }
 
-    /** Reads the payment's refunds and outflows. For a {@linkplain PaymentBooks#isPlain plain} payment, most refunds are only given as a sum. */
+    /**
+     * Loads the payment's refunds and outflows. For a {@linkplain PaymentBooks#isPlain plain} payment, most refunds are loaded only as a
+     * sum.
+     */
     public PaymentBooks books() {
         return books(null);
     }
 
-    /** As {@link #books()}, but this refund, unless null, is listed individually. */
+    /** Like {@link #books()}, but always loads the refund with this ID individually. The ID may be null. */
     PaymentBooks books(@Nullable Long refundId) {
         return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId) : allBooks();
     }
 
-    /** As {@link #books(Long)}, for a refund whose stored row is at hand. */
+    /** Like {@link #books(Long)}, for a refund whose row is already loaded. */
     public PaymentBooks booksAround(PaymentBooks.Refund stored) {
         return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, stored) : allBooks();
     }
 
-    /** As {@link #books()}, but every refund is listed individually. */
+    /** Like {@link #books()}, but loads every refund individually. */
     public PaymentBooks allBooks() {
         return PaymentTables.readBooks(sql, row);
     }
@@ -364,8 +370,8 @@ public final class LockedPayment {
     }
 
     /**
-     * Applies a change of one refund or of its outflows to the balance. Call it just before the changed row is written, because the books
-     * are read as they were.
+     * Updates the balance for a change to one refund or its outflows. Call this just before writing the changed row, because the supplier
+     * must read the rows as they were before the change.
      */
     public void applyRefundChange(Supplier<PaymentBooks> booksAfterChange) {
         PaymentBooks after = canLoadRefundsAsSum() ? booksAfterChange.get() : null;
@@ -382,14 +388,17 @@ public final class LockedPayment {
         needsRecount = true;
     }
 
-    /** Writes the balance and the cases. It runs before every commit; call it earlier only to read them in the same transaction. */
+    /**
+     * Writes the balance and the cases. This runs automatically before every commit. Call it yourself only to read the results in the same
+     * transaction.
+     */
     public void flush() {
         if (needsRecount) {
             PaymentBooks all = books();
             Cases.replaceStoredCases(sql, row, all.cases());
-            long takenBefore = takenMinor();
+            long deductedBefore = deductedMinor();
             PaymentTables.setBalance(row, all);
-            if (takenMinor() < takenBefore) {
+            if (deductedMinor() < deductedBefore) {
                 lowerSeenAmounts(all);
             }
             needsRecount = false;
@@ -409,14 +418,17 @@ public final class LockedPayment {
         }
     }
 
-    private long takenMinor() {
+    private long deductedMinor() {
         return row.getReservedMinor() + row.getRefundedMinor() + row.getExternalMinor();
     }
 
     /**
-     * Money that has come back no longer counts as seen. For example, a desk refund has seen the shop's 30.00, which are then cancelled. A
-     * later dashboard refund of 30.00 must not take their place. A refund that was paid another way keeps its amount for {@code CaseRules}.
-     * This needs no fence: it moves no refund, and the gate reads the amount under the same lock.
+     * Lowers each refund's "seen" amount ({@code DuplicateRule}) when external money is returned or cancelled. For example, an operator
+     * requests a refund while seeing the shop's open refund of 30.00, and the shop then cancels. If somebody later refunds 30.00 in the
+     * dashboard, that money must not count as already seen.
+     *
+     * <p>A refund that was paid another way keeps its amount, because {@code CaseRules} needs it. This update needs no fence: it changes no
+     * refund's state, and the send rules read the amount under the same lock.
      */
     private void lowerSeenAmounts(PaymentBooks books) {
         for (PaymentBooks.Refund refund : books.refunds()) {
@@ -430,14 +442,17 @@ public final class LockedPayment {
         }
     }
 
-    /** Has the payment's waiting refunds decided again before the commit. A recount and a change of "disputed" do that unasked. */
+    /**
+     * Notes a change, so that the payment's waiting refunds are re-evaluated before the commit. Recounts and changes to the disputed status
+     * are noted automatically.
+     */
     public void note(PaymentChange change) {
         changes.add(change);
     }
 
-    /** The provider has said that the customer's money has arrived, or will not. */
+    /** Notes that the provider has reported the capture as completed or as failed. */
     public void noteCaptureChanged() {
-        // A worker that is reading the payment now is not woken, so it must read again.
+        // A worker that is currently reading the payment gets no signal, so force it to read again.
         PaymentReads.invalidateRunningReads(this);
         note(PaymentChange.CAPTURE);
     }

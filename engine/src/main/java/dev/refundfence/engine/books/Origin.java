@@ -4,17 +4,15 @@ import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderContract;
 
 /**
- * Where a report about a refund, a dispute or other money that left a payment comes from, and how much it proves.
+ * Where a report about a refund or dispute came from, and how far it can be trusted.
  *
- * @param failureIsFinal whether a refund that has failed can never be paid under the same id ({@link ProviderContract#isFailureFinal}).
- *     Pass true where the provider's contract is not at hand; the provider is then asked anyway
+ * @param failureIsFinal whether a failed refund can never be paid later under the same ID ({@link ProviderContract#isFailureFinal}). Pass
+ *     true if the provider's contract is not available; the report is then verified with the provider anyway
  */
 public record Origin(String provider, String account, ReportSource source, Grade grade, boolean failureIsFinal) {
 
     public enum Grade {
-        /**
-         * Unconfirmed, so the provider is asked to confirm it. Meanwhile it can lower the payment's refundable amount, but never raise it.
-         */
+        /** Must be verified with the provider. Until then, the report can lower the refundable balance, but never raise it. */
         HINT,
         /** The report was true at some time, but a newer one may exist. */
         PROOF,
@@ -22,13 +20,16 @@ public record Origin(String provider, String account, ReportSource source, Grade
         LATEST_PROOF
     }
 
-    /** The origin of the account's webhooks. A query to the provider must confirm them, unless its contract calls them trustworthy. */
+    /**
+     * The origin of the account's webhooks. They must be verified by a lookup, unless the provider's contract says that they can be
+     * trusted.
+     */
     public static Origin ofWebhooks(String provider, String account, ProviderContract contract) {
         Grade grade = contract.capabilities().webhookIsProof() ? Grade.PROOF : Grade.HINT;
         return new Origin(provider, account, ReportSource.EVENT, grade, contract.isFailureFinal());
     }
 
-    /** The origin of the provider's answer to our query about a refund or a payment. */
+    /** The origin of the provider's response to our lookup of a refund or a payment. */
     public static Origin ofLookup(String provider, String account, ProviderContract contract, Grade grade) {
         return new Origin(provider, account, ReportSource.LOOKUP, grade, contract.isFailureFinal());
     }

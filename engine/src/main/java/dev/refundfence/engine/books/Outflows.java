@@ -26,14 +26,13 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds, converts and adds rows of {@code outflows}, in the current transaction. An outflow is money that went from a payment back to its
- * customer, such as a refund or a chargeback. An <em>unexplained</em> outflow is an amount that the provider reports as gone, without
- * naming a refund or dispute. To <em>read</em> a payment is to fetch its refunds and disputes from the provider. Rows are changed through
- * {@link LockedOutflow}.
+ * Queries and inserts rows of {@code outflows} (see {@link Outflow}). Existing rows are changed through {@link LockedOutflow}.
+ *
+ * <p>An <em>unexplained</em> outflow is an amount that the provider says has left the payment, without identifying a refund or dispute.
  */
 public final class Outflows {
 
-    /** Joins a refund in {@code refund_jobs} with the outflow that was recorded as paying it, even if that money came back later. */
+    /** Joins a refund in {@code refund_jobs} with the outflow that was recorded as paying it, even if that money was later returned. */
     public static final Condition JOIN_REFUND_TO_ITS_PAYOUT = OUTFLOWS.CALLER
             .eq(REFUND_JOBS.CALLER)
             .and(OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
@@ -57,12 +56,12 @@ public final class Outflows {
         return OUTFLOWS.CALLER.eq(caller).and(OUTFLOWS.PAYMENT_ID.eq(paymentId));
     }
 
-    /** The provider's refund of that id, read without a lock; null if we never heard of it. */
+    /** Finds a refund by its provider refund ID, without a lock. Returns null if no such refund was ever reported. */
     public static @Nullable OutflowsRecord findRefund(DSLContext sql, String provider, String account, String id) {
         return sql.fetchOne(OUTFLOWS, hasReference(provider, account, OutflowKind.REFUND, id));
     }
 
-    /** Whether we can rely on the outflow's {@code job_id}: the provider or operators back it, and not only an unchecked report. */
+    /** Whether the outflow's {@code job_id} can be trusted. False if it comes only from an unverified settlement line or operator entry. */
     public static boolean isRefundLinkTrusted(OutflowsRecord row) {
         return row.getProven() != null
                 || row.getBookedAt() != null
@@ -70,7 +69,7 @@ public final class Outflows {
                 || !toOutflow(row).source().isSettlementFileOrOperator();
     }
 
-    static boolean namesAnotherRegisteredPayment(
+    static boolean identifiesAnotherRegisteredPayment(
             DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds, String caller, String paymentId) {
         return sql.fetchExists(
                 PAYMENTS,
@@ -80,7 +79,7 @@ public final class Outflows {
                 PaymentTables.isPayment(caller, paymentId).not());
     }
 
-    /** A provider may have two ids for a payment. If a settlement line gives only one, the payment may be registered under the other. */
+    /** A provider may have two IDs for a payment. If a settlement line gives only one, the payment may be registered under the other. */
     static boolean mayLackSecondPaymentId(ReportSource source, List<String> providerPaymentIds) {
         return source == ReportSource.SETTLEMENT && providerPaymentIds.size() == 1;
     }
@@ -125,7 +124,7 @@ public final class Outflows {
         row.setOverdue(hint != null && hint.overdue());
     }
 
-    /** Removes the mark that an outflow is the money by which this refund succeeded. The refund must be locked. */
+    /** Clears {@code booked_at} on the outflow that was recorded as paying this refund. The refund must be locked. */
     public static void clearPayoutMarkOfRefund(DSLContext sql, RefundJobsRecord job) {
         sql.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
@@ -135,10 +134,11 @@ public final class Outflows {
     }
 
     /**
-     * Marks as doubtful the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so
-     * does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
+     * Flags the lost disputes that only the caller has reported as possibly counted twice. For example, the caller reports a loss of 40.00,
+     * and then the provider reports a loss of 40.00. That may be one dispute or two. No lookup can settle the question, so it eventually
+     * goes to operators.
      */
-    public static void markCallerReportedChargebacksDoubtful(LockedPayment payment) {
+    public static void flagCallerReportedChargebacks(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
             if (loss.isCallerReportedChargeback() && loss.lowersBalance()) {
                 LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
@@ -150,9 +150,11 @@ public final class Outflows {
     }
 
     /**
-     * Applies a report that money has left the payment, which names no refund. For example, the provider's refunded total is 50.00 and our
-     * records have 30.00, so 20.00 become an unexplained outflow. If our records cover the total, sends stop until the provider is asked.
-     * Stops nothing if the total only repeats refunds that the provider has confirmed, or the one that we are sending.
+     * Applies a report that money has left the payment, when the report does not identify a refund. For example, if the provider's refunded
+     * total is 50.00 and our records show 30.00, the difference of 20.00 becomes an unexplained outflow.
+     *
+     * <p>If our records cover the total, sends stop until we have checked with the provider. Sends continue if the total only reflects
+     * refunds that the provider has already confirmed, or the refund that we are sending right now.
      */
     public static void applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
@@ -177,16 +179,17 @@ public final class Outflows {
         recordUnexplainedOutflow(
                 locked, hint.disputeId() == null ? origin : origin.with(ReportSource.BANK), reference, unexplained);
         if (origin.isProof() && payment.getDisputeOpen()) {
-            explainUnnamedDispute(locked);
+            reversePlaceholderDispute(locked);
         }
     }
 
     /**
-     * Reverses the unexplained outflow of a dispute that its provider did not name, because a webhook has proven a dispute that is open or
-     * newly lost. For example, Adyen rejects 30.00 as "disputed", and the chargeback's webhook comes an hour later. That dispute now holds
-     * the refund, and its result says what has left. Where a provider can be asked, a read of the payment does this instead.
+     * Reverses the placeholder outflow of an unidentified dispute, once a webhook confirms an open or newly lost dispute. For example,
+     * Adyen declines a refund of 30.00 as "disputed", and the chargeback webhook arrives an hour later. From then on the real dispute keeps
+     * the refund on hold, and its result determines how much money has left. For providers that can be queried, a read of the payment does
+     * this instead.
      */
-    static void explainUnnamedDispute(LockedPayment payment) {
+    static void reversePlaceholderDispute(LockedPayment payment) {
         PaymentsRecord row = payment.row;
         String reference = Outflow.unexplainedReference(row.getProviderPaymentId(), PaymentHint.ANY_DISPUTE);
         Long id = payment.sql.fetchValue(
@@ -205,14 +208,14 @@ public final class Outflows {
     }
 
     /**
-     * Our records cover the provider's total, but a refund may have come back: the total is then lower than ours, or a new refund has made
-     * up the difference. Only the provider's list of refunds can tell.
+     * Handles a refunded total that our records fully cover. One of our refunds may still have been returned: the provider's total is then
+     * lower than ours, or a new refund has made up the difference. Only the provider's list of refunds can show which.
      */
     private static void applyCoveredTotal(LockedPayment payment, PaymentBooks books, long totalMinor) {
         if (totalMinor == books.confirmedRefundedMinor() && !books.mayRefundedTotalChange()) {
             return;
         }
-        // 500 refunds of one payment cause 500 webhooks, most with an outdated total. Those must not stop the other
+        // 500 refunds of one payment cause 500 webhooks, most with an outdated total. They must not stop the remaining
         // sends.
         if (books.isPlain() && totalMinor <= books.confirmedRefundedMinor()) {
             PaymentReads.scheduleInBackground(payment);
@@ -224,7 +227,7 @@ public final class Outflows {
     /**
      * Checks the payment's refunded total in the provider's response to our send. For example, we refunded 10.00 earlier and have just sent
      * 30.00, but the provider's total is 70.00. Somebody else has refunded 30.00, which our checks before the send did not see. The
-     * customer may have been paid twice for the same thing, so operators are asked at once.
+     * customer may have been paid twice for the same thing, so operators are alerted immediately.
      */
     public static void escalateUnexplainedTotal(LockedPayment payment, Origin origin, Money total) {
         if (payment.books().hasUndecidedUnexplainedAmount(total)) {
@@ -237,8 +240,8 @@ public final class Outflows {
     }
 
     /**
-     * Handles the event that a payment was never collected, by counting the whole payment as an outflow so that nothing is refunded. If the
-     * payment is not registered, the outflow waits for its registration.
+     * Handles an event saying that a payment was never collected. The whole payment is recorded as an outflow, so that nothing can be
+     * refunded. If the payment is not registered yet, the outflow is attached when it is.
      */
     public static void recordUncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
         Origin origin = from.with(ReportSource.UNCOLLECTED);
@@ -267,8 +270,8 @@ public final class Outflows {
     }
 
     /**
-     * Whether the event is only about the part of an authorisation that was not captured. For example, a caller authorises 100.00, and
-     * captures and registers 60.00. The event that releases the rest names 40.00 or 100.00, and must not stop refunds of the 60.00.
+     * Whether the event concerns only the uncaptured part of an authorization. For example, a caller authorizes 100.00, then captures and
+     * registers 60.00. The event that releases the rest has an amount of 40.00 or 100.00, and must not block refunds of the 60.00.
      */
     private static boolean isUncapturedRemainder(@Nullable Money uncollected, PaymentsRecord payment) {
         return uncollected != null

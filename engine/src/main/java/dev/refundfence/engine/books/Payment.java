@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A caller's captured payment, as it is registered now.
  *
  * @param caller the service that registered it, such as a web shop
- * @param paymentId the caller's own id of the payment; see {@link dev.refundfence.core.PaymentIds}
+ * @param paymentId the caller's own ID of the payment; see {@link dev.refundfence.core.PaymentIds}
  * @param providerRef the payment's identity at its provider
- * @param captured the amount taken from the customer; more than zero, at most {@link Money#MAX_MINOR}
+ * @param captured the amount that the customer paid; more than zero, at most {@link Money#MAX_MINOR}
  * @param seller the seller's account at the provider that holds the payment; null for the merchant's own payment
  */
 public record Payment(
@@ -23,14 +23,14 @@ public record Payment(
         Money captured,
         @Nullable String seller) {
 
-    /** Why a refund of a payment that {@link #isMovedAway} is rejected. */
+    /** The error message for a refund request whose payment was {@linkplain #isMovedAway moved to another caller}. */
     public static final String MOVED_AWAY_MESSAGE =
-            "payment_id: operators have moved this payment to another caller; only its owner can refund a payment";
+            "payment_id: operators have moved this payment to another caller. Only that caller can refund it";
 
-    // No registration can give such an id, because a provider's id has no blanks.
+    // Cannot collide with a real registration, because a provider's IDs never contain spaces.
     private static final String MOVED_AWAY = "moved by resolution ";
 
-    /** The merchant's own payment. */
+    /** Creates a payment on the merchant's own account, without a seller. */
     public Payment(Caller caller, String paymentId, ProviderRef providerRef, Money captured) {
         this(caller, paymentId, providerRef, captured, null);
     }
@@ -39,8 +39,8 @@ public record Payment(
      * Identifies a payment at its provider.
      *
      * @param provider the provider's name, as configured
-     * @param account the merchant account, mode and region that it was taken with
-     * @param providerPaymentId the provider's id of it
+     * @param account the merchant account, mode and region in which the payment was made
+     * @param providerPaymentId the provider's ID for the payment
      */
     public record ProviderRef(String provider, String account, String providerPaymentId) {}
 
@@ -48,17 +48,19 @@ public record Payment(
         return new Payment(caller, otherId, providerRef, captured, seller);
     }
 
-    /** Whether the payment has no other id than its provider's. */
+    /** Whether the payment is stored under its provider's ID, and not under an ID that the caller chose. */
     public boolean hasProvidersId() {
         return paymentId.equals(providerRef.providerPaymentId());
     }
 
-    /** Whether operators have given the payment to another caller. This registration then names no payment at the provider. */
+    /**
+     * Whether operators have moved the payment to another caller. This registration then no longer refers to any payment at the provider.
+     */
     public boolean isMovedAway() {
         return providerRef.providerPaymentId().startsWith(MOVED_AWAY);
     }
 
-    /** What stays with this caller after that decision has moved the payment, so that its unsent refunds keep a payment. */
+    /** Returns the placeholder that stays with this caller after the move, so that its unsent refunds still refer to a payment row. */
     Payment asMovedAwayBy(long resolutionId) {
         var nowhere = new ProviderRef(providerRef.provider(), providerRef.account(), MOVED_AWAY + resolutionId);
         return new Payment(caller, paymentId, nowhere, captured, seller);

@@ -4,12 +4,12 @@ package dev.refundfence.engine.books;
 public enum PaymentChange {
     /** The payment's refunds, outflows or disputes. */
     RECORDS,
-    /** The payment has become disputed, or is so no longer. */
+    /** The payment has become disputed, or is no longer disputed. */
     DISPUTED,
-    /** The sum that has gone back to the customer, which a send compares with the provider's total. */
+    /** The total paid back to the customer. Before a send, it is compared with the provider's refunded total. */
     PAID_OUT,
-    /** The provider or operators have said that the customer's money has arrived, or will not. */
+    /** The provider or operators have reported whether the customer's payment was collected. */
     CAPTURE,
-    /** The caller has corrected the payment, raised its amount or declared its history. */
+    /** The caller has corrected the payment, raised its amount or declared earlier refunds. */
     REGISTRATION
 }

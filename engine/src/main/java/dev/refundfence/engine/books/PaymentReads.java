@@ -26,14 +26,12 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules <em>reads</em>: calls that fetch a payment's refunds and disputes from its provider (docs/explanation/outflows.md). The read
- * before each send is not scheduled here.
+ * Schedules <em>reads</em>: calls that fetch all refunds and disputes of a payment from its provider (docs/explanation/outflows.md). The
+ * read that precedes each send is not scheduled here.
  *
- * <p>For example, a webhook gives a payment's refunded total as 10.00, and our records have 30.00, so a refund may have come back. {@link
- * #requestAndStopSends} then makes a read due. It also raises the payment's read version, so that a read which began
- * before the webhook cannot let the sends resume.
- *
- * <p>The static methods run in the current transaction. The others are thread-safe, also across processes.
+ * <p>For example, a webhook says that 10.00 of a payment was refunded, but our records show 30.00, so a refund may have been returned.
+ * {@link #requestAndStopSends} then schedules a read. It also increments the payment's read version, so that a read that started before the
+ * webhook cannot resume the sends.
  */
 public final class PaymentReads {
     private static final Duration DISPUTE_POLL_INTERVAL = Duration.ofHours(6);
@@ -41,13 +39,13 @@ public final class PaymentReads {
     private final Transactions transactions;
     private final Duration lease;
 
-    /** {@code lease}: how long after a claim the read is due again, in case its holder dies. */
+    /** {@code lease}: how long after a claim the read is due again, in case the worker crashes. */
     public PaymentReads(Transactions transactions, Duration lease) {
         this.transactions = transactions;
         this.lease = lease;
     }
 
-    /** Makes a read due and stops the payment's sends, until a read accounts for all its money or operators let them resume. */
+    /** Schedules a read and stops the payment's sends. They resume when a read accounts for all the money, or when operators allow it. */
     public static void requestAndStopSends(LockedPayment payment) {
         insertRequest(payment.sql, payment.providerRef());
         invalidateRunningReads(payment);
@@ -56,9 +54,11 @@ public final class PaymentReads {
     }
 
     /**
-     * As {@link #requestAndStopSends}, for a webhook's refunded total. Example: we are sending the payment's only open refund of 30.00, and
-     * the webhook with the total of 30.00 overtakes the response. That response will explain the total, and there is no other send to stop.
-     * So the read is due only when the sender's lease ends, and {@link #afterClaimEnded} decides about it before that.
+     * Like {@link #requestAndStopSends}, for the refunded total in a webhook, but avoids a needless read in one common situation.
+     *
+     * <p>Suppose we are sending the payment's only open refund of 30.00, and a webhook with a total of 30.00 arrives before the response.
+     * The response will explain the total, and there is no other send to stop. So the read is scheduled for the end of the sender's lease,
+     * and {@link #afterClaimEnded} usually cancels it before then.
      */
     static void requestForTotal(LockedPayment payment, PaymentBooks books, long totalMinor) {
         long unconfirmedMinor = totalMinor - books.confirmedRefundedMinor();
@@ -73,7 +73,10 @@ public final class PaymentReads {
         }
     }
 
-    /** Null unless the call has begun. A send that can still be stopped does not explain the total. */
+    /**
+     * Returns when the lease of a send of this amount expires, or null if no such call has started. A send that has not started cannot
+     * explain the total.
+     */
     private static @Nullable Instant leaseOfRunningSend(LockedPayment payment, long amountMinor) {
         return payment.sql
                 .select(REFUND_JOBS.LEASE_UNTIL)
@@ -90,8 +93,8 @@ public final class PaymentReads {
     }
 
     /**
-     * Drops the read that has {@linkplain #requestForTotal waited for this claim} if its refund has succeeded and no other money is involved,
-     * and otherwise requests it. Any other reason for a read has changed the due time, and that read stays.
+     * Cancels the read that was {@linkplain #requestForTotal deferred for this claim} if the refund succeeded and no other money is
+     * involved. Otherwise requests that read now. A read requested for any other reason has a different due time, and is not affected.
      */
     public static void afterClaimEnded(LockedPayment payment, Instant leaseUntil, boolean hasSucceeded) {
         if (!leaseUntil.equals(payment.row.getReadDueAt())) {
@@ -105,7 +108,7 @@ public final class PaymentReads {
         }
     }
 
-    /** As {@link #requestAndStopSends}, for a payment just found to be unregistered. It takes effect when it is registered. */
+    /** Like {@link #requestAndStopSends}, for a payment that is not registered yet. The request takes effect on registration. */
     public static void requestOnceRegistered(DSLContext sql, Payment.ProviderRef at) {
         insertRequest(sql, at);
         // Look for the payment again, because a concurrent registration may have missed this request.
@@ -113,17 +116,17 @@ public final class PaymentReads {
     }
 
     /**
-     * Requests a read of each payment with these ids, except the one on which the refund or chargeback {@code row} is stored. Reports
-     * disagree about which payment lost that money, and only the stored one's balance is lowered.
+     * Requests a read of each payment with these IDs, except the payment that the outflow {@code row} is attached to. Reports disagree
+     * about which payment this money left, and it is deducted from only one of them.
      */
-    static void requestForOtherNamedPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
-        List<LockedPayment> named =
+    static void requestForOtherReportedPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
+        List<LockedPayment> payments =
                 LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
-        named.stream()
+        payments.stream()
                 .filter(payment -> !(payment.row.getCaller().equals(row.getCaller())
                         && payment.row.getPaymentId().equals(row.getPaymentId())))
                 .forEach(PaymentReads::requestAndStopSends);
-        if (named.isEmpty()) {
+        if (payments.isEmpty()) {
             providerPaymentIds.stream()
                     .filter(id -> !Outflows.paymentIds(row).contains(id))
                     .forEach(id -> requestOnceRegistered(
@@ -146,12 +149,12 @@ public final class PaymentReads {
         return isRequested;
     }
 
-    /** Makes a background read due. Unlike {@link #requestAndStopSends}, it stops no send. */
+    /** Schedules a background read. Unlike {@link #requestAndStopSends}, it does not stop sends. */
     public static void scheduleInBackground(LockedPayment payment) {
         payment.row.setReadDueAt(payment.lockedAt);
     }
 
-    /** Raises the read version, so that reads which have already begun cannot allow a send. */
+    /** Increments the read version, so that reads already in progress cannot allow a send. */
     static void invalidateRunningReads(LockedPayment payment) {
         payment.row.setReadVersion(payment.row.getReadVersion() + 1);
     }
@@ -198,10 +201,18 @@ public final class PaymentReads {
                                         : PaymentBooks.ReadState.AWAITED);
     }
 
-    /** A read that is under way. {@code version}: the payment's read version at the claim. {@code leaseUntil}: when it is due again. */
+    /**
+     * A read in progress.
+     *
+     * @param version the payment's read version when the read was claimed
+     * @param leaseUntil when the read becomes due again if it has not finished
+     */
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
-    /** Empty if no read is due, or if the provider offers no such call. In the second case a requested read goes to operators. */
+    /**
+     * Claims the payment's read. Returns empty if no read is due, or if the provider has no API for it. Without such an API, a requested
+     * read becomes a case for operators.
+     */
     public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
         return transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
@@ -210,8 +221,8 @@ public final class PaymentReads {
             if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
                 return Optional.empty();
             }
-            // A provider that only lists refunds cannot show disputes. So it is read if a requested read is
-            // stopping the payment's sends, but not to poll a dispute.
+            // A provider that only lists refunds cannot show disputes. Read it when a requested read is blocking the
+            // payment's sends, but not to poll a dispute.
             if (!contract.capabilities().readsPayment()
                     && (!contract.canReadRefundsOfPayment()
                             || readRequestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
@@ -225,15 +236,17 @@ public final class PaymentReads {
     }
 
     /**
-     * Call it after storing a read's findings. Resumes sends if the read is current and explains all money. May schedule another.
+     * Finishes a read whose results have been stored. Resumes sends if the read is still current and accounts for all the money. Schedules
+     * another read if one is needed.
      *
-     * @param mayAnswerLater whether the read failed for a temporary cause. A payment that the provider does not know is not read again
+     * @param isTemporaryFailure whether the read failed for a temporary reason. If the provider does not know the payment, it is not read
+     *     again
      */
-    public void finish(Claim claim, PaymentRead read, boolean mayAnswerLater, ProviderContract contract) {
+    public void finish(Claim claim, PaymentRead read, boolean isTemporaryFailure, ProviderContract contract) {
         transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lock(sql, claim.payment().providerRef());
             if (payment == null) {
-                // The caller has corrected the payment's provider id during the read.
+                // The caller has corrected the payment's provider ID during the read.
                 return false;
             }
             if (read instanceof PaymentRead.Described shown
@@ -250,13 +263,14 @@ public final class PaymentReads {
                     && !now.isBefore(requestedAt.plus(contract.timeLimits().unknownFor()))) {
                 markRequestOverdue(payment);
             }
-            // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
+            // If the due time changed after our claim, a newer report or claim has set it. Leave it as it is.
             if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
                 // An open refund can seem to explain an unlisted amount, and then fail.
                 boolean isInconclusive = read instanceof PaymentRead.Described shown
                         && shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED
                         && payment.row.getReservedMinor() > 0;
-                Duration pause = delayUntilNextRead(requestedAt, read, mayAnswerLater || isInconclusive, contract, now);
+                Duration pause =
+                        delayUntilNextRead(requestedAt, read, isTemporaryFailure || isInconclusive, contract, now);
                 payment.row.setReadDueAt(pause == null ? null : now.plus(pause));
             }
             return true;
@@ -274,10 +288,10 @@ public final class PaymentReads {
     private static @Nullable Duration delayUntilNextRead(
             @Nullable Instant requestedAt,
             PaymentRead read,
-            boolean mayAnswerLater,
+            boolean isTemporaryFailure,
             ProviderContract contract,
             Instant now) {
-        if (requestedAt == null && !mayAnswerLater) {
+        if (requestedAt == null && !isTemporaryFailure) {
             return null;
         }
         ProviderContract.TimeLimits limits = contract.timeLimits();

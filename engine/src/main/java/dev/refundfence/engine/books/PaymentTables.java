@@ -33,10 +33,7 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads a payment's <em>books</em> (its refunds, and all money that has left it) from their tables, in the current transaction. Changes go
- * through {@link LockedPayment}.
- */
+/** Loads payments, and their refunds and outflows, from the database. To change a payment, use {@link LockedPayment}. */
 public final class PaymentTables {
 
     public static final Condition IS_APPROVED_SEND =
@@ -74,7 +71,7 @@ public final class PaymentTables {
 
     private PaymentTables() {}
 
-    /** A subquery that aggregates over the sends that the selected refund has begun. */
+    /** A subquery that aggregates over the sends that were started for the selected refund. */
     private static <T> Field<T> aggregateOfSends(String aggregate, DataType<T> type) {
         return DSL.field(
                 "(SELECT " + aggregate
@@ -112,7 +109,7 @@ public final class PaymentTables {
         return row;
     }
 
-    /** Reads those of the caller's payments that are registered, without a lock. */
+    /** Reads the caller's registered payments among these IDs, without a lock. */
     public static List<PaymentsRecord> findAll(DSLContext sql, String caller, Collection<String> paymentIds) {
         return sql.fetch(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(paymentIds));
     }
@@ -137,7 +134,7 @@ public final class PaymentTables {
                 table, payment.provider(), payment.account(), payment.providerPaymentId());
     }
 
-    /** As {@link #isPayment(Table, Payment.ProviderRef)}, for at least one payment. */
+    /** Like {@link #isPayment(Table, Payment.ProviderRef)}, for several payments. The list must not be empty. */
     public static Condition isAnyPayment(Table<?> table, List<PaymentsRecord> payments) {
         Map<List<String>, List<String>> idsByAccount = payments.stream()
                 .collect(Collectors.groupingBy(
@@ -153,12 +150,12 @@ public final class PaymentTables {
                 .toList());
     }
 
-    /** Reads the payment without a lock, so never move money because of the result. Null if this caller has no such payment. */
+    /** Reads the payment without a lock, so never base a decision about money on the result. Null if this caller has no such payment. */
     public static @Nullable PaymentsRecord find(DSLContext sql, String caller, String paymentId) {
         return sql.selectFrom(PAYMENTS).where(isPayment(caller, paymentId)).fetchOne();
     }
 
-    /** As {@link #find}, but {@code paymentId} may also be the payment's second id. No id ever names two payments of a caller. */
+    /** Like {@link #find}, but also matches a payment's second ID. An ID never identifies more than one payment of a caller. */
     public static @Nullable PaymentsRecord findByEitherId(DSLContext sql, String caller, String paymentId) {
         return sql.selectFrom(PAYMENTS)
                 .where(isPayment(caller, paymentId))
@@ -166,7 +163,7 @@ public final class PaymentTables {
                 .fetchOne();
     }
 
-    /** The id under which a payment with this second id is stored. Any other id is returned unchanged. */
+    /** The ID under which a payment with this second ID is stored. Any other ID is returned unchanged. */
     public static String storedId(DSLContext sql, String caller, String paymentId) {
         return sql.select(PAYMENTS.PAYMENT_ID)
                 .from(PAYMENTS)
@@ -175,12 +172,12 @@ public final class PaymentTables {
                 .orElse(paymentId);
     }
 
-    /** Selects the caller's payments whose second id is one of these. */
+    /** Selects the caller's payments whose second ID is one of these. */
     public static Condition hasSecondId(String caller, Collection<String> ids) {
         return DSL.and(PAYMENTS.CALLER.eq(caller), PAYMENTS.NEWEST_ID.in(ids), PAYMENTS.SECOND_ID.isNotNull());
     }
 
-    /** The minor units that the payment's refunds reserve while they await an approval. */
+    /** Returns the amount reserved by the payment's refunds that are awaiting approval, in minor units. */
     public static long sumAwaitingApprovalMinor(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
@@ -204,21 +201,20 @@ public final class PaymentTables {
                 .fetchSingle(sum -> sum.value1().longValueExact());
     }
 
-    /** Changes the row only in memory. */
+    /** Copies the balance from {@code books} into the row object. Does not write to the database. */
     public static void setBalance(PaymentsRecord payment, PaymentBooks books) {
         PaymentBooks.BalanceBreakdown sums = books.balance();
         payment.setReservedMinor(sums.reserved());
         payment.setRefundedMinor(sums.refunded());
-        payment.setExternalMinor(sums.outside());
+        payment.setExternalMinor(sums.external());
         payment.setExcessMinor(sums.excess());
         payment.setUnrefundableMinor(books.unrefundableMinor());
         payment.setPlain(books.isPlain());
     }
 
     /**
-     * The books of a locked payment from which only the caller's own refunds have taken money ({@link PaymentBooks#isPlain}). Loads only
-     * the refunds whose column {@code summed} is false, and the refund with this id. The others are known only as sums, from the stored
-     * balance.
+     * Loads the books of a locked, {@linkplain PaymentBooks#isPlain plain} payment without loading every refund. Only the refund with this
+     * ID and the refunds whose {@code summed} column is false are loaded. The rest are represented by sums taken from the stored balance.
      */
     static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
         var read = sql.select(REFUND_COLUMNS)
@@ -232,14 +228,17 @@ public final class PaymentTables {
         return booksOf(sql, payment, refunds);
     }
 
-    /** The same for a refund that is loaded already, and so need not be read again if no other must be. */
+    /** Like the method above, for a refund that is already loaded. Skips loading refunds if no other refund is needed. */
     static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, PaymentBooks.Refund loaded) {
         return hasOtherUnsummedRefund(sql, payment, loaded.id())
                 ? booksWithMostRefundsAsSum(sql, payment, loaded.id())
                 : booksOf(sql, payment, List.of(loaded));
     }
 
-    /** Whether another refund of the payment is open and was sent, or has ever been rejected or ended unpaid. */
+    /**
+     * Whether another refund of the payment must be loaded individually: it was sent and is still open, or it was ever rejected or reported
+     * as unpaid.
+     */
     private static boolean hasOtherUnsummedRefund(DSLContext sql, PaymentsRecord payment, long refundId) {
         return sql.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
@@ -285,7 +284,7 @@ public final class PaymentTables {
                 readBooks(sql, payment.getCaller(), List.of(payment)).get(payment.getPaymentId()));
     }
 
-    /** Returns the books by payment id. */
+    /** Returns the books by payment ID. */
     public static Map<String, PaymentBooks> readBooks(DSLContext sql, String caller, List<PaymentsRecord> payments) {
         List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
         // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.
@@ -311,8 +310,11 @@ public final class PaymentTables {
                                 reads.getOrDefault(providerRef(payment), PaymentBooks.ReadState.NOT_NEEDED))));
     }
 
-    /** What the provider paid for this refund, as we last reported it to the caller, even if it came back since; null if none. */
-    public static @Nullable Money paidAmountToldToCaller(Record job) {
+    /**
+     * Returns the amount that we last reported to the caller as paid for this refund, even if it was returned later. Null if we never
+     * reported it as paid.
+     */
+    public static @Nullable Money paidAmountReportedToCaller(Record job) {
         Long minor = job.get(REFUND_JOBS.MOVED_MINOR);
         return minor == null
                 ? null
@@ -344,10 +346,10 @@ public final class PaymentTables {
                 row.get(REFUND_JOBS.REJECTED),
                 row.get(REFUND_JOBS.ENDED_UNPAID),
                 state == RefundState.SUCCEEDED
-                        ? new PaymentBooks.Booking(
+                        ? new PaymentBooks.RecordedPayout(
                                 row.get(REFUND_JOBS.PROVIDER_REFUND_ID),
                                 Objects.requireNonNullElse(
-                                        paidAmountToldToCaller(row),
+                                        paidAmountReportedToCaller(row),
                                         new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))))
                         : null,
                 row.get(REFUND_JOBS.CREATED_AT),
@@ -365,7 +367,7 @@ public final class PaymentTables {
         return operator == null ? Requester.SHOP : new Requester.Operator(operator);
     }
 
-    /** Whether the refund in this row of {@code refund_jobs} was requested as all that is left of its payment. */
+    /** Whether the refund in this row of {@code refund_jobs} was requested for the payment's whole remaining balance. */
     public static boolean asksForAll(Record job) {
         return ValidRefundRequest.hashOfAll(job.get(REFUND_JOBS.PAYMENT_ID), job.get(REFUND_JOBS.CURRENCY))
                 .equals(job.get(REFUND_JOBS.REQUEST_HASH));

@@ -21,7 +21,7 @@ import org.jooq.Record1;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads registered payments, without a lock, and notes their aliases. Thread-safe. */
+/** Reads registered payments without a lock, and stores their aliases. */
 public final class Payments implements KnownPayments {
 
     private final Transactions transactions;
@@ -37,11 +37,11 @@ public final class Payments implements KnownPayments {
      * @param reservedMinor reserved for open refunds
      * @param refundedMinor refunded and not returned
      * @param externalMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
-     * @param excessMinor by how much the sum of these three exceeds the captured amount
-     * @param providerLimitMinor the most that the provider refunds in total; null unless it has shown less than it captured
+     * @param excessMinor the amount by which the reserved, refunded and external amounts together exceed the captured amount
+     * @param providerLimitMinor the maximum total that the provider will refund; null unless that is less than the captured amount
      * @param unrefundableMinor see {@link PaymentBooks#unrefundableMinor}
-     * @param disputed as {@link Disputes#isDisputed}; if true, the payment's refunds are held
-     * @param secondId the caller's own id, if it was registered after the payment was stored under another; otherwise null
+     * @param disputed see {@link Disputes#isDisputed}. If true, the payment's refunds are on hold
+     * @param secondId the caller's own ID, if it was registered after the payment was stored under another; otherwise null
      */
     public record StoredPayment(
             Payment payment,
@@ -53,19 +53,19 @@ public final class Payments implements KnownPayments {
             long unrefundableMinor,
             boolean disputed,
             @Nullable String secondId,
-            FileClaims fileClaims) {
+            FieldsFromFile fieldsFromFile) {
 
-        /** Whether this is the payment's first or second id. */
+        /** Whether this is the payment's first or second ID. */
         public boolean hasId(String paymentId) {
             return paymentId.equals(payment.paymentId()) || paymentId.equals(secondId);
         }
 
-        /** Whether the caller has not given the payment an id of its own yet. */
+        /** Whether the caller has not given the payment an ID of its own yet. */
         public boolean mayGetSecondId() {
-            return secondId == null && (payment.hasProvidersId() || fileClaims.id());
+            return secondId == null && (payment.hasProvidersId() || fieldsFromFile.id());
         }
 
-        /** What may still be refunded; never negative. */
+        /** The refundable balance. Never negative. */
         public long refundableMinor() {
             return payment.isMovedAway()
                     ? 0
@@ -90,7 +90,7 @@ public final class Payments implements KnownPayments {
                     row.getUnrefundableMinor(),
                     Disputes.isDisputed(row),
                     row.getSecondId(),
-                    new FileClaims(row.getIdFromFile(), row.getAmountFromFile()));
+                    new FieldsFromFile(row.getIdFromFile(), row.getAmountFromFile()));
         }
     }
 
@@ -115,8 +115,8 @@ public final class Payments implements KnownPayments {
     }
 
     /**
-     * The caller's id of its payment that has this id at the provider, such as order-7 for pi_1 or its charge ch_1. Null unless the caller
-     * has exactly one. Only for error messages.
+     * Translates a provider's payment ID into the caller's own ID, for use in error messages. For example, Stripe's pi_1, or its charge
+     * ch_1, may be the caller's order-7. Returns null unless exactly one of the caller's payments matches.
      */
     public static @Nullable String findOwnId(DSLContext sql, Caller caller, String providerPaymentId) {
         List<String> ids = new ArrayList<>(sql.select(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID)
@@ -131,7 +131,7 @@ public final class Payments implements KnownPayments {
         return found.size() == 1 ? found.getFirst() : null;
     }
 
-    /** Lets the search find the payment, once it is registered, by another id that its provider has resolved to it. Idempotent. */
+    /** Stores another provider ID for the payment, so that a search for that ID finds the payment once it is registered. Idempotent. */
     public void addAlias(Payment.ProviderRef at, String alias) {
         transactions.write(sql -> sql.insertInto(PAYMENT_ALIASES)
                 .set(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId()))
@@ -140,8 +140,9 @@ public final class Payments implements KnownPayments {
     }
 
     /**
-     * Whether the refunds that the provider has confirmed add up to more than {@code totalMinor}, and we have learnt of one of them within
-     * {@code recent}. Bank transfers, and refunds that the provider has never shown, do not count. The payment must be registered.
+     * Whether the confirmed refunds add up to more than {@code totalMinor}, and we learned of at least one of them within
+     * {@code recent}. Manual payouts, and refunds that the provider has never confirmed, do not count toward the sum. The payment must be
+     * registered.
      */
     public boolean exceedsTotalAfterRecentRefund(Payment payment, long totalMinor, Duration recent) {
         return transactions.read(sql -> {
@@ -157,7 +158,7 @@ public final class Payments implements KnownPayments {
         });
     }
 
-    /** Chargebacks and other money that left other than by the caller's refunds, the newest first. Empty for an unknown payment. */
+    /** Returns the payment's external refunds, chargebacks and manual payouts, newest first. Empty if the payment is unknown. */
     public List<PaymentBooks.OutflowEntry> externalMoney(Caller caller, String paymentId, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);

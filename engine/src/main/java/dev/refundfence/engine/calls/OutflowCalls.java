@@ -28,13 +28,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the provider calls that belong to no refund's workflow: scheduled fetches of payments, and lookups of outflows. An outflow is
+ * Makes the provider calls that do not belong to a refund's workflow: scheduled reads of payments, and lookups of outflows. An outflow is
  * money that went from a payment back to its customer, such as a dashboard refund that a webhook has reported. No lock or database
  * connection is held during a call. Thread-safe.
  */
 public final class OutflowCalls {
 
-    /** The shortest pause of all outflow lookups at a provider after it has rejected our credentials or asked us to wait. */
+    /** The minimum pause of all outflow lookups at a provider, after it has rejected our credentials or asked us to wait. */
     public static final Duration PAUSE_AFTER_REJECTION = Duration.ofSeconds(5);
 
     private final OutflowLookups lookups;
@@ -49,7 +49,7 @@ public final class OutflowCalls {
         this.reader = new PaymentReader(providers, inbox);
     }
 
-    /** Fetches the payment from its provider, if that is still due. Returns how long the provider's other lookups should pause. */
+    /** Reads the payment from its provider, if that read is still due. Returns how long the provider's other lookups should pause. */
     public Duration readPaymentIfDueAndGetPause(String provider, String caller, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
         PaymentReads reads = lookups.paymentReads();
@@ -58,15 +58,15 @@ public final class OutflowCalls {
             return Duration.ZERO;
         }
         PaymentRead read = fetchAndStorePayment(claim.payment()).read();
-        boolean mayAnswerLater = read instanceof PaymentRead.NoResponse none
+        boolean isTemporaryFailure = read instanceof PaymentRead.NoResponse none
                 && SendRules.consequence(none.notSent().reason()).effect().isTemporary();
-        reads.finish(claim, read, mayAnswerLater, contract);
+        reads.finish(claim, read, isTemporaryFailure, contract);
         return read instanceof PaymentRead.NoResponse missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
     }
 
     /**
-     * Looks the outflow up, unless that is no longer due. Returns how long the provider's other lookups should pause:
-     * zero unless it has rejected our credentials or asked us to wait. Throws only if the database fails.
+     * Looks the outflow up, if that lookup is still due. Returns how long the provider's other lookups should pause, which is zero unless
+     * the provider rejected our credentials or asked us to wait. Throws only if the database fails.
      */
     public Duration lookUp(String provider, long outflowId) {
         ProviderGateway gateway = providers.get(provider);
@@ -115,8 +115,8 @@ public final class OutflowCalls {
     }
 
     /**
-     * Whether fetching the payment from its provider can confirm or refute the outflow. A provider that only lists a payment's refunds can
-     * show which refunds make up an UNEXPLAINED amount, but shows no dispute or transfer.
+     * Whether reading the payment can confirm or refute the outflow. A provider that only lists a payment's refunds can show which refunds
+     * make up an UNEXPLAINED amount, but cannot show disputes or manual payouts.
      */
     private static boolean canCheckByReadingPayment(ProviderContract contract, Outflow outflow) {
         return (outflow.kind() == OutflowKind.UNEXPLAINED && outflow.amount() != null)

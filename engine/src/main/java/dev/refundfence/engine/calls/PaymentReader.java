@@ -23,9 +23,10 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
 
     /**
-     * Fetches the payment just before a refund or a bank transfer is paid, and stores what it shows. Nothing else may ever fetch this
-     * payment, so two discrepancies are stored too, for a later check: the provider's refunded total exceeds the refunds that it lists, or
-     * its list lacks a refund in our records.
+     * Reads the payment just before a send or a manual payout, and stores what the provider shows.
+     *
+     * <p>This may be the only time that the payment is ever read, so two kinds of discrepancy are also stored for a later check. One is a
+     * refunded total that exceeds the refunds that the provider lists. The other is a refund in our records that is missing from that list.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
         return storeWithDiscrepancies(fetch(query, List.of()));
@@ -50,8 +51,8 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
     }
 
     /**
-     * Asks the provider, and stores the refunds and disputes that it shows, so that later decisions about the payment see them. Call it
-     * outside any transaction. Throws only if the database fails.
+     * Reads the payment, and stores the refunds and disputes that the provider shows, so that later decisions take them into account. Call
+     * this outside any transaction. Throws only if the database fails.
      */
     PaymentResult fetchAndStore(PaymentQuery query) {
         Fetched fetched = fetch(query, List.of());
@@ -59,19 +60,22 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
         return fetched.result();
     }
 
-    /** The provider's answer before it is stored. {@code beganNanos}: {@link System#nanoTime} when the read began. */
+    /** The provider's response, before it is stored. {@code beganNanos} is the value of {@link System#nanoTime} when the read started. */
     public record Fetched(PaymentQuery query, PaymentResult result, long beganNanos) {}
 
-    /** Fetches without storing. {@code furtherRefundIds}: the provider's ids of refunds to ask for besides those in our records. */
+    /**
+     * Reads the payment without storing anything. {@code furtherRefundIds} are provider refund IDs to check in addition to those in our
+     * records.
+     */
     public Fetched fetch(PaymentQuery query, List<String> furtherRefundIds) {
         long began = System.nanoTime();
-        return new Fetched(query, askProvider(query, furtherRefundIds), began);
+        return new Fetched(query, readFromProvider(query, furtherRefundIds), began);
     }
 
-    private PaymentResult askProvider(PaymentQuery query, List<String> furtherRefundIds) {
+    private PaymentResult readFromProvider(PaymentQuery query, List<String> furtherRefundIds) {
         ProviderGateway gateway = providers.get(query.provider());
         if (!gateway.account().equals(query.account())) {
-            return noAnswer(StopReason.WRONG_ACCOUNT);
+            return noResponse(StopReason.WRONG_ACCOUNT);
         }
         try {
             return gateway.readPayment(
@@ -80,18 +84,18 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
                             .distinct()
                             .toList());
         } catch (IllegalArgumentException e) {
-            LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
-            return noAnswer(StopReason.REQUEST_INVALID);
+            LOG.error("cannot read a payment from {}: {}", query.provider(), e.getMessage());
+            return noResponse(StopReason.REQUEST_INVALID);
         }
     }
 
-    /** Stores the refunds, the disputes and the refund limit of the answer. */
+    /** Stores the refunds, the disputes and the refund limit from the provider's response. */
     public void store(Fetched fetched) {
         PaymentQuery query = fetched.query();
         PaymentResult result = fetched.result();
         ProviderContract contract = providers.get(query.provider()).contract();
-        // Only a read that succeeded as a whole is trusted as proof that the listed refunds exist. If it failed midway,
-        // the list may hold an entry that is no refund, so the next statement stores the entries as unverified.
+        // Only a read that succeeded completely proves that the listed refunds exist. If the read failed midway, an
+        // entry in the list may not be a refund at all, so storeListedRefunds below stores the entries as unconfirmed.
         if (result.read() instanceof PaymentRead.Described shown) {
             inbox.confirmListedRefunds(query, contract, result.refunds());
             storeLimit(query, shown.captured(), result.refundLimit());
@@ -105,8 +109,8 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
                         Duration.ofNanos(System.nanoTime() - fetched.beganNanos())));
     }
 
-    // The read before a send does not remove a limit, because that would cost every ordinary refund a transaction. Any
-    // other read that shows no limit does, such as the one before a request is rejected as too large.
+    // The read before a send never removes a stored limit, because that would cost every ordinary refund a transaction.
+    // Any other read that shows no limit does remove it, such as the read before a request is rejected as too large.
     private void storeLimit(PaymentQuery query, Money captured, @Nullable Money limit) {
         if (limit != null && limit.minor() < captured.minor()) {
             inbox.storeProviderLimit(query, limit);
@@ -115,7 +119,7 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
         }
     }
 
-    private static PaymentResult noAnswer(StopReason reason) {
+    private static PaymentResult noResponse(StopReason reason) {
         return new PaymentResult(new PaymentRead.NoResponse(new NotSent(reason)));
     }
 }

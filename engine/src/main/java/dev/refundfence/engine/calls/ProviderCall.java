@@ -33,11 +33,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the one provider call that a worker's claim on a refund allows. Before a send, it reads the payment if the provider allows that.
- * A transaction ("begin-call") records the call unless a newer claim has replaced this one; then this class sends or looks up the refund,
- * and stores the result. No lock or database connection is held during the call.
+ * Makes the one provider call that a worker's claim allows. The steps are:
  *
- * <p>A result that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
+ * <ol>
+ *   <li>Before a send, read the payment from the provider, if the provider supports that.
+ *   <li>Record the call in a transaction (begin-call). Stop here if a newer claim has replaced this one, or if a send rule forbids the call.
+ *   <li>Send or look up the refund. No lock or database connection is held during the call.
+ *   <li>Store the result. If the database is unavailable, keep the result in memory and retry until it is stored.
+ * </ol>
+ *
+ * <p>Thread-safe.
  */
 public final class ProviderCall {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);
@@ -51,7 +56,7 @@ public final class ProviderCall {
     private final UnansweredSends unansweredSends;
     private final Map<Fence, Runnable> unstoredResults = new ConcurrentHashMap<>();
 
-    /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
+    /** {@code nanoClock} must be monotonic, like {@link System#nanoTime}. */
     public ProviderCall(
             FencedCalls calls,
             Providers providers,
@@ -61,7 +66,7 @@ public final class ProviderCall {
         this(calls, providers, controls, inbox, nanoClock, new UnansweredSends());
     }
 
-    /** The same, with the count of unanswered sends that opens a provider's circuit breaker. */
+    /** {@code unansweredSends} counts the sends that got no response, which can open a provider's circuit breaker. */
     public ProviderCall(
             FencedCalls calls,
             Providers providers,
@@ -77,7 +82,9 @@ public final class ProviderCall {
         this.nanoClock = nanoClock;
     }
 
-    /** Sends or looks up the refund. Returns null if a newer claim has replaced this one. If recording the call throws, none is made. */
+    /**
+     * Sends or looks up the refund. Returns null if a newer claim has replaced this one. If begin-call throws, the provider is not called.
+     */
     @Nullable
     public ProviderOutcome make(Fence fence, NextAction kind) {
         FencedCalls.PreparedRead prepared = kind == NextAction.SEND ? calls.prepareRead(fence) : null;
@@ -86,8 +93,8 @@ public final class ProviderCall {
         long readVersion = prepared == null ? 0 : prepared.readVersion();
 
         long started = nanoClock.getAsLong();
-        BeginCallResult answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
-        return switch (answer) {
+        BeginCallResult beginResult = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
+        return switch (beginResult) {
             case BeginCallResult.Superseded superseded -> null;
             case BeginCallResult.AlreadySent begun -> new Unknown("already_sent");
 
@@ -108,7 +115,7 @@ public final class ProviderCall {
         };
     }
 
-    /** Stores the result of the provider call made under this claim, unless that is done. Throws while the database is unavailable. */
+    /** Stores the result of this claim's provider call, unless it is already stored. Throws if the database is unavailable. */
     void storeResult(Fence fence) {
         Runnable store = unstoredResults.get(fence);
         if (store != null) {
@@ -139,19 +146,22 @@ public final class ProviderCall {
         if (gateway.isRequestFor(send, stored)) {
             return stored;
         }
-        LOG.error("request_invalid: sent_request does not match refund {}; nothing is sent", send.key());
+        LOG.error(
+                "request_invalid: the stored request (sent_request) does not match refund {}, so it was not sent",
+                send.key());
         return null;
     }
 
-    /** Sends the refund or looks it up. {@code started}: the time just before the call was recorded. */
+    /** Sends or looks up the refund. {@code started} is the clock's value just before begin-call. */
     private ProviderResult callProvider(SendRequest send, NextAction kind, long started) {
         ProviderGateway gateway = providers.get(send.provider());
         PausePoint.CALL_BEGUN.reach();
-        // If this worker has stalled since it recorded the call, another may have taken the refund over, so do not
-        // call. A stall just after this check cannot be detected.
+        // If this worker has stalled since begin-call, another worker may have taken over, so do not call the provider.
+        // A stall just after this check cannot be detected.
         if (nanoClock.getAsLong() - started > ProviderContract.MAX_START_DELAY.toNanos()) {
             return new ProviderResult(
-                    new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
+                    new NotSent(StopReason.STALLED, "the worker stalled before it could call the provider", null),
+                    null);
         }
         PausePoint.BEFORE_REQUEST.reach();
         ProviderResult result = kind == NextAction.SEND ? gateway.send(send) : lookUp(gateway, send);
@@ -174,7 +184,7 @@ public final class ProviderCall {
         var result = new CallResult(send.key(), fence, kind, received.outcome(), received.response());
         String provider = send.provider();
         // First store any other refunds of the payment that the response lists. Once the outcome "not found" is stored,
-        // our refund may be sent again, and that decision must know whether one of them has paid the customer.
+        // our refund may be sent again, and that decision must know whether one of those refunds has paid the customer.
         inbox.storeListedRefunds(
                 provider,
                 providers.get(provider).account(),
@@ -196,8 +206,8 @@ public final class ProviderCall {
                 && notSent.reason() == StopReason.CREDENTIALS_REJECTED
                 && controls.pauseAutomatically(notSent.why(), provider)) {
             LOG.error(
-                    "credentials_rejected: {} rejects our credentials ({}), so sends to it are paused; fix them, then"
-                            + " run the command 'resume {}'",
+                    "credentials_rejected: {} rejected our credentials ({}), so sends to it are paused; fix the "
+                            + "credentials, then run the command 'resume {}'",
                     provider,
                     notSent.why(),
                     provider);
@@ -210,7 +220,7 @@ public final class ProviderCall {
             return true;
         } catch (CommitUnknownException | DatabaseFailedException e) {
             LOG.warn(
-                    "the call result of attempt {} of job {} is not stored yet: {}",
+                    "could not store the provider's result for attempt {} of job {}, and will retry: {}",
                     fence.attempt(),
                     fence.jobId(),
                     e.getMessage());

@@ -30,12 +30,12 @@ public final class Providers {
         return byName.get(name);
     }
 
-    /** Whether a payment at any of them can be on a seller's account. */
+    /** Whether any configured provider supports payments on a seller's account. */
     public boolean anySupportsSellers() {
         return byName.values().stream().anyMatch(ProviderGateway::supportsSellers);
     }
 
-    /** The rate limit in requests a second: the operator's value, else the configured one. Null if there is neither. */
+    /** The rate limit in requests per second. An operator's value overrides the configured one. Null if neither is set. */
     public @Nullable Double requestsPerSecond(ProviderControl control) {
         ProviderGateway gateway = find(control.provider());
         if (control.requestsPerSecond() != null || gateway == null) {
@@ -44,7 +44,10 @@ public final class Providers {
         return gateway.contract().httpLimits().requestsPerSecond();
     }
 
-    /** The rate in requests a second, while the provider's 429s keep it below the limit; else null. Rounded down to two digits. */
+    /**
+     * The reduced rate in requests per second, rounded down to two digits, while HTTP 429 responses keep it below the limit; otherwise
+     * null.
+     */
     public @Nullable Double loweredRequestsPerSecond(ProviderControl control) {
         Double limit = requestsPerSecond(control);
         return limit == null || control.slowdown().rate(limit) >= limit
@@ -55,15 +58,14 @@ public final class Providers {
     }
 
     /**
-     * How long a worker's claim on a refund keeps other workers away: long enough to begin and finish this provider's longest call, and at
-     * least {@code shortest}.
+     * The duration of a claim's lease. It is long enough to start and finish this provider's longest call, and at least {@code shortest}.
      */
     public Duration claimDuration(String name, Duration shortest) {
         return Collections.max(
                 List.of(shortest, get(name).contract().longestCallTimeout().plus(FencedCalls.MAX_DELAY_AFTER_CLAIM)));
     }
 
-    /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */
+    /** Returns the provider with this name. Throws {@link IllegalStateException} if it is not configured. */
     public ProviderGateway get(String name) {
         ProviderGateway gateway = byName.get(name);
         if (gateway == null) {

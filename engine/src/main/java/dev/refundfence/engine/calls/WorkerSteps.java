@@ -12,26 +12,27 @@ import org.slf4j.MDC;
 
 /** What a worker does with its claim: one provider call, and then the write that ends the claim. Thread-safe. */
 public record WorkerSteps(ProviderCall call, FencedWrites writes) {
-    /** Sends or looks up the refund, and says which write comes next. Makes no call if the fence is stale. */
-    @SuppressWarnings("try") // The resource only restores the log's context.
+    /** Sends or looks up the refund, and returns which write comes next. Makes no call if the fence is stale. */
+    @SuppressWarnings("try") // The resource only restores the logging context.
     public CallReport call(Fence fence, NextAction kind) {
         try (MDC.MDCCloseable attempt =
                 MDC.putCloseable("attempt", fence.attempt().toString())) {
             ProviderOutcome outcome = call.make(fence, kind);
             if (outcome == null) {
-                return new CallReport(Verdict.SUPERSEDED, "nothing: the claim was superseded");
+                return new CallReport(Verdict.SUPERSEDED, "no change: the claim was superseded");
             }
-            // A successful send, the common case, always leads to the step "complete", so do not query the next step.
+            // A successful send is the common case and always leads to the step "complete", so skip the query for the
+            // next step.
             boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
             return new CallReport(
                     paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.oneLine(outcome.text()));
         }
     }
 
-    /** As {@link FencedWrites#write(Fence, Verdict)}. Idempotent. */
+    /** Ends the claim, like {@link FencedWrites#write(Fence, Verdict)}. Idempotent. */
     public WriteResult write(Fence fence, Verdict expected) {
-        // Store the provider's response first, in a transaction of its own. The change of the refund's state is rolled
-        // back if another worker has taken the refund over, and the response must be kept even then.
+        // Store the provider's response first, in its own transaction. If another worker has taken over, the change of
+        // state is rolled back, but the response must still be kept.
         call.storeResult(fence);
         return writes.write(fence, expected);
     }

@@ -1,4 +1,4 @@
-/** Calls providers, outside any transaction, and hands their responses to the fence and the inbox. */
+/** Calls providers, always outside a transaction, and passes their responses to the packages {@code fence} and {@code inbox}. */
 @NullMarked
 package dev.refundfence.engine.calls;
 

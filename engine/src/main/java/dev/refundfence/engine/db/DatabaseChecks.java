@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks at startup, through the application's own pool, the database settings which ensure that only the worker that holds a refund can
- * send it or store its outcome. A proxy or a server default can break each of them silently (docs/reference/sql.md, MySQL rules).
+ * send it or store its outcome. A proxy or a server default can break each of them silently.
  */
 public final class DatabaseChecks {
 
@@ -56,14 +56,15 @@ public final class DatabaseChecks {
         if (schema != null) {
             errors.add(schema);
         } else if (!transactions.read(EngineProbe::countsMatchedRows)) {
-            errors.add("changed rows are counted instead of matched ones, so that a repeated write looks fenced out:"
-                    + " set useAffectedRows=false, also in any proxy between us and the server");
+            errors.add(
+                    "UPDATE reports changed rows instead of matched rows, so a retried write looks like a conflict: set"
+                            + " useAffectedRows=false in the driver and in any database proxy");
         }
         if (errors.isEmpty()) {
             errors.addAll(new EngineProbe(transactions).findErrors());
         }
         if (!errors.isEmpty()) {
-            throw new IllegalStateException("it needs these changes:\n  - " + String.join("\n  - ", errors));
+            throw new IllegalStateException("the database needs these changes:\n  - " + String.join("\n  - ", errors));
         }
         return transactions.read(DatabaseChecks::durabilityWarnings);
     }
@@ -101,10 +102,10 @@ public final class DatabaseChecks {
             ValidateResult found = Schema.validator(login).validateWithResult();
             return found.validationSuccessful
                     ? null
-                    : "the schema is not the one that this version knows: " + found.getAllErrorMessages()
-                            + " Run the command migrate of this very version.";
+                    : "the database schema does not match this version of Refund Fence: " + found.getAllErrorMessages()
+                            + " Run this version's migrate command.";
         } catch (FlywayException e) {
-            return "the schema's version cannot be read: " + e.getMessage()
+            return "cannot read the schema version: " + e.getMessage()
                     + ". Grant SELECT on flyway_schema_history, or run the migration.";
         }
     }
@@ -114,15 +115,15 @@ public final class DatabaseChecks {
         List<String> warnings = new ArrayList<>();
         if (server.get(0, Integer.class) != 1) {
             warnings.add(
-                    "a crash of the database's machine can lose confirmed commits: set innodb_flush_log_at_trx_commit=1");
+                    "committed transactions can be lost if the database host crashes: set innodb_flush_log_at_trx_commit=1");
         }
         if (server.get(2, Boolean.class) && server.get(1, Integer.class) != 1) {
             warnings.add(
-                    "a crash of the database's machine can keep confirmed commits from its replicas: set sync_binlog=1");
+                    "committed transactions may never reach the replicas if the database host crashes: set sync_binlog=1");
         }
         String obstacle = ReplicationGroup.read(sql).requiredFix();
         if (obstacle != null) {
-            warnings.add("each election in the replication group will turn recovery mode on: " + obstacle);
+            warnings.add("every failover in the replication group will turn on recovery mode: " + obstacle);
         }
         return warnings;
     }
@@ -131,21 +132,22 @@ public final class DatabaseChecks {
     static List<String> sessionErrors(Record session) {
         List<String> errors = new ArrayList<>();
         if (session.get("read_only", Boolean.class) || session.get("innodb_read_only", Boolean.class)) {
-            errors.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");
+            errors.add(
+                    "the server is read-only: point REFUNDS_DB_URL at the primary, because Refund Fence does not use replicas");
         }
         String isolation = session.get("isolation_level", String.class);
         if (!isolation.equals("READ-COMMITTED")) {
-            errors.add("the isolation level is " + isolation + ", not READ-COMMITTED: a proxy or an init statement"
-                    + " changes it; take that out");
+            errors.add("the isolation level is " + isolation
+                    + ", not READ-COMMITTED: remove the proxy setting or init statement that changes it");
         }
         if (session.get("zone_offset", Long.class) != 0) {
             errors.add("the session's time zone is " + session.get("zone") + ", not UTC: set connectionTimeZone=UTC and"
-                    + " forceConnectionTimeZoneToSession=true, also in any proxy");
+                    + " forceConnectionTimeZoneToSession=true in the driver and in any database proxy");
         }
         long lockWait = session.get("lock_wait", Long.class);
         if (lockWait < 1 || lockWait > MAX_LOCK_WAIT_SECONDS) {
             errors.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to "
-                    + MAX_LOCK_WAIT_SECONDS + ": a proxy drops our SET SESSION; let it through");
+                    + MAX_LOCK_WAIT_SECONDS + ": configure your database proxy to forward SET SESSION statements");
         }
         return errors;
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates connection pools with the settings that the store's locks and conditional updates depend on (docs/reference/sql.md, MySQL rules).
+ * Creates connection pools with the settings that the store's locks and conditional updates depend on.
  */
 public final class Databases {
 

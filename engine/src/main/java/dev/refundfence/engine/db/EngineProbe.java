@@ -24,7 +24,7 @@ record EngineProbe(Transactions transactions) {
         for (String lock : List.of("FOR UPDATE", "FOR UPDATE SKIP LOCKED", "LOCK IN SHARE MODE")) {
             if (!locksRow(probe, lock)) {
                 errors.add("SELECT ... " + lock
-                        + " does not lock its row, so two workers could hold one refund or one event:"
+                        + " does not lock rows, so two workers could process the same refund or event:"
                         + " use MySQL or MariaDB, with InnoDB");
             }
         }

@@ -39,9 +39,9 @@ public final class OperatorActions {
         MOVE_PAYMENT,
         /** An operator erased the text of a payment's records that may be personal. */
         ERASE_PAYMENT,
-        /** A paid refund's money came back to us, and an operator marked that return as dealt with. */
+        /** An operator marked a returned refund as handled. */
         HANDLE_RETURN,
-        /** An operator had a refund in manual review looked up again. */
+        /** An operator requested another lookup of a refund in manual review. */
         RESOLVE,
         /** An operator decided about the money of a refund or a payment without a second operator. */
         RESOLVE_ALONE,
@@ -70,7 +70,7 @@ public final class OperatorActions {
         IMPORT_SETTLEMENT,
         /** An operator explained a difference between a provider's settlement file and our records. */
         EXPLAIN_DIFFERENCE,
-        /** An operator retried an event for a caller, whose delivery had been given up. */
+        /** An operator retried an undeliverable event. */
         REDRIVE,
         START_RECOVERY,
         /** An approver ended recovery mode. The detail says whether data may be lost. */

@@ -14,7 +14,7 @@ public record PageCursor(Instant sortTime, long id) {
     /** Parses what {@link #text} has produced. Throws {@link IllegalArgumentException} for anything else. */
     public static PageCursor parse(String text) {
         if (!text.matches("\\d{1,17}-\\d{1,18}")) {
-            throw new IllegalArgumentException("not a cursor");
+            throw new IllegalArgumentException("invalid cursor");
         }
         String[] parts = text.split("-", 2);
         return new PageCursor(Instant.EPOCH.plus(Long.parseLong(parts[0]), MICROS), Long.parseLong(parts[1]));

@@ -11,9 +11,9 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
- * Remembers this instance's latest commits, so that a periodic check can notice when the database has lost one. They are the heartbeat that
- * the previous check wrote, and the refunds' state changes since then. A database loses its newest commits first, so older ones need no
- * check.
+ * Remembers this instance's latest commits, so that a periodic check can detect that the database has lost one. It keeps the heartbeat from
+ * the previous check and the refund state changes since then. A database loses its newest commits first, so older ones do not need
+ * checking.
  */
 public final class RecentCommits {
     private final String instance = UUID.randomUUID().toString();

@@ -9,7 +9,7 @@ public final class RecoveryModeException extends DatabaseFailedException {
 
     RecoveryModeException() {
         super(
-                "recovery mode is on because the database may have lost data; retry after an approver has ended it",
+                "recovery mode is on because the database may have lost data; retry after an approver ends recovery mode",
                 null);
     }
 }

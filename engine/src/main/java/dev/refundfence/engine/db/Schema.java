@@ -68,7 +68,8 @@ public final class Schema {
                 dropProcedure(connection, procedures.getString(1));
             }
         } catch (SQLException e) {
-            throw new IllegalStateException("the procedures of an earlier migration user cannot be replaced", e);
+            throw new IllegalStateException(
+                    "cannot replace the stored procedures that a previous migration user created", e);
         }
     }
 
@@ -93,11 +94,11 @@ public final class Schema {
             if (returnsRow(connection, "SHOW TABLES LIKE 'flyway_schema_history'")
                     && returnsRow(connection, "SELECT 1 FROM flyway_schema_history WHERE script = 'V1__refunds.sql'")) {
                 throw new IllegalStateException(
-                        "it was created by version 0.1 or 0.2, and cannot be upgraded. Nothing was changed."
+                        "the schema was created by version 0.1 or 0.2, and cannot be upgraded. Nothing was changed."
                                 + " Start with a new database, as docs/how-to/change-over.md describes.");
             }
         } catch (SQLException e) {
-            throw new IllegalStateException("the schema's version cannot be read", e);
+            throw new IllegalStateException("cannot read the schema version", e);
         }
     }
 
@@ -162,7 +163,7 @@ public final class Schema {
         String name = query < 0 ? path : path.substring(0, query);
         if (name.isEmpty()) {
             throw new IllegalArgumentException(
-                    "the database's address must name a schema: jdbc:mysql://host:3306/schema");
+                    "the database URL must include a schema name: jdbc:mysql://host:3306/schema");
         }
         return name;
     }

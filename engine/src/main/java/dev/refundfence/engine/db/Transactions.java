@@ -161,7 +161,8 @@ public final class Transactions extends TransactionRunner {
             } catch (RestartTransactionException again) {
                 if (tries == MAX_TRIES) {
                     throw new DatabaseFailedException(
-                            "nothing was committed: further payments were locked each time", again);
+                            "nothing was committed: on every try, another transaction had locked a payment that this one needs",
+                            again);
                 }
                 firstLocks = again.firstLocks;
             }

@@ -236,7 +236,7 @@ public final class Admissions implements Claims.RateLimiter {
             } catch (DatabaseFailedException | CommitUnknownException e) {
                 // Do not throw: the work that was admitted for other providers is committed, and must still be
                 // returned.
-                LOG.warn("nothing was admitted for {}, the next round will retry: {}", round.name, e.getMessage());
+                LOG.warn("could not dispatch work for {}; retrying in the next round: {}", round.name, e.getMessage());
             }
         }
         return admitted;
@@ -484,7 +484,8 @@ public final class Admissions implements Claims.RateLimiter {
                             queue, unread -> new ArrayDeque<>(readDueWork(sql, unread, inProgress)));
                     Work work = page.poll();
                     if (work instanceof AdmittedRefund refund && !inProgress.tryToAdd(refund)) {
-                        // This round has filled the refund's payment. The next page leaves that payment out.
+                        // The refund's payment has reached its limit of refunds in progress in this round. The next
+                        // page skips that payment.
                         pages.remove(queue);
                         continue;
                     }

@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A provider's open circuit breaker, as one round of {@link Admissions} has read it from {@code provider_controls}. While it is open, first
- * sends wait in their queues, except for one <em>probe</em> at a time. For example, Mollie's gateway answers 502, and each such send needs
- * two operators. Five of 50 refunds are sent, and the others wait until a probe is answered.
+ * A provider's open circuit breaker, as read from {@code provider_controls} in one round of {@link Admissions}. While the breaker is open,
+ * refunds that were never sent stay in their queues, except for one <em>probe</em> at a time. For example, Mollie's gateway returns 502,
+ * and two operators must resolve each such send. Of 50 refunds, five are sent, and the rest wait until a probe gets a response.
  *
- * <p>{@link UnansweredSends} says when it opens. The probe's result is read from the refund's attempts, so any instance can close the
- * breaker, also if the sender has died. Like all of the dispatcher, it only delays sends. Immutable.
+ * <p>{@link UnansweredSends} decides when the breaker opens. The probe's result is read from the refund's attempts, so any instance can
+ * close the breaker, even if the sender has crashed. Like the rest of the dispatcher, the breaker only delays sends. Immutable.
  *
  * @param probeAt when the next probe is due; or, with {@code probeJobId}, when that was admitted
  * @param probeJobId the refund that is the probe; null between probes
@@ -46,11 +46,17 @@ record CircuitBreaker(
         UNDER_WAY,
         ANSWERED,
         UNANSWERED,
-        /** The refund was stopped before its send, or turned away unread, which costs nothing and proves nothing. */
+        /**
+         * The refund was stopped before its send, or the provider rejected it without processing it. That is harmless, but says nothing
+         * about the outage.
+         */
         NOT_SENT
     }
 
-    /** Whether an open breaker stops this lane. Resends go on, because their outcomes are unknown already and their keys expire. */
+    /**
+     * Whether an open breaker stops this lane. Resends continue, because their outcome is already unknown and their idempotency keys will
+     * expire.
+     */
     static boolean stops(Lane lane) {
         return lane == Lane.SINGLE || lane == Lane.BULK;
     }
@@ -88,7 +94,7 @@ record CircuitBreaker(
             return update.where(isUnchanged()).execute();
         });
         if (updated == 1 && result == ProbeResult.ANSWERED) {
-            LOG.info("{} has answered a probe, so its circuit breaker is closed", provider);
+            LOG.info("{} is responding again, so its circuit breaker is closed", provider);
         }
     }
 

@@ -126,7 +126,7 @@ public record ProviderControls(Transactions transactions) {
         }
         if (change.requestsPerSecond() != null) {
             BigDecimal rate = BigDecimal.valueOf(change.requestsPerSecond());
-            String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " requests a second";
+            String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " requests per second";
             audit(sql, Kind.SET_RATE_LIMIT, detail, by);
             row.setRequestsPerSecond(rate);
             // The slowdown is a share of the old limit, and would make a lower limit lower still.
@@ -195,7 +195,9 @@ public record ProviderControls(Transactions transactions) {
             return row.update() == 1;
         });
         if (opened) {
-            LOG.warn("breaker_open: {} has not answered several sends in a row, so first sends wait", provider);
+            LOG.warn(
+                    "breaker_open: {} did not respond to several refunds in a row, so new refunds wait until it recovers",
+                    provider);
         }
     }
 

@@ -2,11 +2,11 @@ package dev.refundfence.engine.dispatch;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** Why refunds stand still; the first that applies is reported. The first three hold for all providers. */
+/** Why refunds are stalled. The first cause that applies is reported. The first three affect all providers. */
 public enum StallCause implements LowerCaseEnum {
-    /** This instance cannot write to the database. Ends by itself when the database is back. */
+    /** This instance cannot write to the database. Resolves automatically when the database is available again. */
     DATABASE_UNREACHABLE,
-    /** Temporal is unreachable, so no workflow runs. Ends by itself when Temporal is back. */
+    /** Temporal is unreachable, so no workflow runs. Resolves automatically when Temporal is available again. */
     TEMPORAL_UNREACHABLE,
     /** The database may have lost data. Ends when an approver ends recovery mode. */
     RECOVERY_MODE,
@@ -14,9 +14,9 @@ public enum StallCause implements LowerCaseEnum {
     PAUSED,
     /** This instance is not configured for the refunds' provider or account. */
     NOT_CONFIGURED,
-    /** Several sends in a row got no answer, so first sends wait. Ends by itself when the provider answers a probe. */
+    /** Several sends in a row got no response, so new refunds wait. Resolves automatically when the provider responds to a probe. */
     BREAKER_OPEN,
-    /** Calls are made, and get no usable answer. */
+    /** Calls to the provider get no usable response. */
     PROVIDER_UNREACHABLE,
     /** The dispatcher releases refunds, but no Temporal workflow picks them up. */
     WORKFLOWS_NOT_RUNNING,

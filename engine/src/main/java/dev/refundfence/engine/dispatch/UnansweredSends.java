@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Notices when this instance's sends to a provider get no answer any more, so that the {@link CircuitBreaker} must open: after
- * {@link #PAYMENTS_IN_A_ROW} different payments, with no answered send between them.
+ * Detects that a provider has stopped responding to this instance's sends, so that the {@link CircuitBreaker} must open. That is the case
+ * after unanswered sends for {@link #PAYMENTS_IN_A_ROW} different payments, with no response in between.
  *
- * <p>Sends count in the order in which they began. For example, five of 200 sends time out, and these are the last five to end. Later
- * sends were answered, so they are no outage. Thread-safe; no method waits.
+ * <p>Sends are counted in the order in which they started. For example, five of 200 sends time out, and are therefore the last five to
+ * finish. Sends that started later got responses, so this is not an outage. Thread-safe; no method blocks.
  */
 public final class UnansweredSends {
 
@@ -36,8 +36,8 @@ public final class UnansweredSends {
     }
 
     /**
-     * Notes how a send has ended, and returns whether it completes a run. A send that the provider has certainly not processed puts no
-     * money in doubt and proves nothing, so it neither counts nor ends a run.
+     * Records how a send ended, and returns whether it completes a run of unanswered sends. A send that the provider certainly did not
+     * process is ignored: it neither extends nor ends a run.
      *
      * @param send the number from {@link #begin}
      */

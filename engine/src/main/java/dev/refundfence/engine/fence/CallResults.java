@@ -34,12 +34,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores what became of a provider call. A result is evidence, so it is stored under an old fence too, and never ends a claim. */
+/**
+ * Stores the result of a provider call. A result is evidence, so it is stored even if the worker's fence is out of date. Storing a result
+ * never ends a claim.
+ */
 record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
 
-    /** Whether the result is a successful send, and says nothing else about the payment. */
+    /** Whether the result is a successful send whose response reports nothing else about the payment. */
     static boolean isPlainSuccess(CallResult result) {
         Response response = result.response();
         return result.kind() == NextAction.SEND
@@ -49,9 +52,11 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /**
-     * Stores a {@linkplain #isPlainSuccess plain success} if the sending worker still holds the refund. That worker's write will book the
-     * money, so this needs neither the payment's lock nor its books. A late worker gets false and a rollback, so that it does not hold
-     * the refund's lock when it goes on to wait for the payment's.
+     * The fast path: stores a {@linkplain #isPlainSuccess plain success} if the sending worker still holds the claim. That worker's final
+     * write will record the refund as paid, so this method neither locks the payment nor loads its records.
+     *
+     * <p>If the claim has ended, this returns false and rolls back. The rollback releases the refund's lock, which the worker must not hold
+     * while it then waits for the payment's lock.
      */
     static TransactionResult<Boolean> storeSuccessIfStillClaimed(DSLContext sql, CallResult result) {
         RefundJobsRecord row = new FenceStatements(sql, result.fence()).lock();
@@ -74,7 +79,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return TransactionResult.commit(true);
     }
 
-    /** Gives a begun call its outcome, and returns false if it has one. By claim id, because a restored database can issue an attempt twice. */
+    /**
+     * Records the outcome of a call that has started. Returns false if the call already has an outcome. The call is found by its claim ID,
+     * because a restored database can issue the same attempt number twice.
+     */
     private static boolean recordOutcome(DSLContext sql, CallResult result) {
         ProviderOutcome outcome = result.outcome();
         int rows = sql.update(REFUND_ATTEMPTS)
@@ -91,11 +99,14 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return rows == 1;
     }
 
-    /** Stores any result, and applies it to the payment's books. */
+    /** Stores any result, and applies it to our records of the payment. */
     StoreOutcome store(DSLContext sql, CallResult result) {
         LockedRefund refund = LockedRefund.lock(sql, result.key());
         if (refund == null) {
-            LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), result.outcome());
+            LOG.error(
+                    "refund {} is missing from the database; its provider call returned {}",
+                    result.key(),
+                    result.outcome());
             return StoreOutcome.REFUND_LOST;
         }
         ProviderOutcome outcome = result.outcome();
@@ -110,8 +121,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             refund.reloadClaims();
             storeAndApplyResponse(refund, result, result.response(), late);
         }
-        // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be
-        // somebody else's. Recompute the payment's balance.
+        // This call paid nothing. If we had attributed one of the provider's refunds to it, that refund may be somebody
+        // else's, so recompute the payment's balance.
         if ((outcome instanceof ProviderOutcome.NotSent || outcome instanceof ProviderOutcome.Declined)
                 && (late || refund.hasOutflows())) {
             refund.payment.markForRecount();
@@ -120,12 +131,12 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /**
-     * When the provider replays its stored rejection for an idempotency key, marks the earlier unanswered sends with that key as declined.
+     * Marks earlier sends that got no response as declined, once the provider has replayed a stored decline for their idempotency key.
      *
-     * <p>For example, Stripe rejects 45.00 for a low balance, the response is lost, and the resend gets Stripe's stored rejection. Had the first
-     * send paid, the key would hold its success. If the first send is still under way, it gets the same rejection: a resend after an
-     * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. Later sends are not
-     * marked.
+     * <p>For example, Stripe declines 45.00 because the balance is too low. The response is lost, and the resend gets Stripe's stored
+     * decline. Had the first send been paid, Stripe would have replayed a success instead. If the first send is still in flight, it will
+     * get the same decline: we resend only within {@link ProviderContract#resendWindow}, so both requests arrive before the key expires.
+     * Later sends are not marked.
      */
     private static void markEarlierSendsDeclined(LockedRefund refund, long replayedAttempt) {
 
@@ -134,8 +145,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 .set(REFUND_ATTEMPTS.OUTCOME, OutcomeKind.DECLINED)
                 .set(
                         REFUND_ATTEMPTS.DETAIL,
-                        "got no answer; attempt " + replayedAttempt
-                                + " got the provider's stored rejection for the same key")
+                        "no response; attempt " + replayedAttempt
+                                + " got the provider's stored decline for the same idempotency key")
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(refund.row.getId()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.gt(refund.row.getKeyRenewedAfterAttempt()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.lt(replayedAttempt))
@@ -149,7 +160,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return result.kind() == NextAction.SEND ? ReportSource.SEND : ReportSource.LOOKUP;
     }
 
-    /** A claim makes one call, so its id tells a repeated response. */
+    /** A claim makes only one call, so the claim ID identifies the response if it is stored twice. */
     private static String dedupKey(CallResult result) {
         return source(result).word() + "/" + result.fence().claimId();
     }
@@ -159,7 +170,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 row.getId(), result.fence().attempt().number(), row.getProviderKey(), null);
     }
 
-    /** Stores the response for a refund whose row the database has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
+    /**
+     * Stores the response for a refund that is missing from the database, as an unconfirmed report about its payment. Returns the
+     * observation's ID.
+     */
     static long storeResponseOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
         var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
@@ -191,17 +205,16 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateResponse());
-            // A late response (its worker no longer holds the refund) is flagged for the next worker to evaluate.
-            // FencedWrites evaluates a timely one before its worker lets go of the refund, and so before any other
-            // send.
+            // The worker no longer holds the claim, so flag its response for the next worker to evaluate. A response
+            // that arrives in time needs no flag: FencedWrites evaluates it before the claim ends, and so before any
+            // other send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = response.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
-        // If a success arrives during its claim, FencedWrites records the money later, and until then the amount stays
-        // reserved. But a response with a PaymentHint can make us fetch the payment from the provider before that
-        // write,
-        // so its money is recorded now.
+        // If a success arrives during its claim, FencedWrites records the money later, and the amount stays reserved
+        // until then. But a response with a PaymentHint can make us read the payment from the provider before that
+        // write, so its money is recorded now.
         if (late || !succeeded || hint != null) {
             EvidenceApplier.applyReport(refund, result.outcome(), response, origin);
         }
@@ -216,8 +229,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /**
-     * Whether the payment must be read after this outcome, whatever the provider's words. For example, support refunds all 100.00 just
-     * before our send, which gets "That amount cannot be refunded". The read stops nothing, and opens no case if it finds nothing.
+     * Whether the payment should be read after this outcome, whatever the provider's error message says. For example, support refunds all
+     * 100.00 just before our send, and the provider responds "That amount cannot be refunded". The read does not block any send, and opens
+     * no case if it finds nothing.
      */
     private static boolean mayMeanRefundedAlready(ProviderOutcome outcome, ProviderContract contract) {
         ReviewReason reason = OutcomeColumns.reviewReason(outcome);

@@ -11,8 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Callers, operators and batches can cancel any refund that cannot have been paid. After a data loss, we may be wrong about that. The
- * cancel is still allowed, so that callers can repeat a lost one; if the refund proves to be paid, operators get a case.
+ * Decides whether a refund can be cancelled. Callers, operators and batches can cancel any refund that cannot have been paid.
+ *
+ * <p>After a data loss, our records may wrongly show a refund as unsent. We still allow the cancel, so that callers can repeat a cancel
+ * that was lost. If the refund turns out to be paid, a case opens for operators.
  */
 public final class CancelRule {
 
@@ -24,7 +26,8 @@ public final class CancelRule {
             return false;
         }
 
-        // A proven failure counts once RefundPolicy has accepted it. Until then, another send may still arrive and pay.
+        // A proven failure counts only once RefundPolicy has accepted it. Until then, another send may still arrive and
+        // be paid.
         ReviewReason review = history.row().getReviewReason();
         boolean isStillLookedUp = review == ReviewReason.OUTCOME_UNKNOWN
                 || (history.row().getNextAction() == NextAction.RECONCILE
@@ -37,7 +40,7 @@ public final class CancelRule {
         return canCancel(refund.history(), refund.outflows());
     }
 
-    /** The same question without a lock, for display. {@code outflows} are those that pay the refund. */
+    /** The same check without a lock, for display only. {@code outflows} are the outflows that are attributed to the refund. */
     public static boolean canCancel(RefundHistory history, List<Outflow> outflows) {
         RefundState state = history.row().getState();
         return (state == RefundState.READY || state == RefundState.MANUAL_REVIEW)
@@ -46,15 +49,15 @@ public final class CancelRule {
                 && outflows.stream().noneMatch(Outflow::lowersBalance);
     }
 
-    /** Whether a refund that has failed or come back may have been paid since, for example by a manual payout that awaits its approval. */
+    /** Whether a failed or returned refund may have been paid since, for example by a manual payout that awaits approval. */
     public static boolean mayBePaidAfterFailure(LockedRefund refund) {
         return refund.hasWaitingProposal() || refund.outflows().stream().anyMatch(Outflow::lowersBalance);
     }
 
     /**
-     * Closes the refund as cancelled by {@code actor}. Check {@link #canCancel} first.
+     * Cancels the refund on behalf of {@code actor}. Check {@link #canCancel} first.
      *
-     * @param code stored as the refund's failure code, for a requester that must tell its own cancels from others; otherwise null
+     * @param code stored as the refund's failure code, so that a requester can recognize its own cancels; may be null
      */
     public static void cancel(LockedRefund refund, String actor, @Nullable String code) {
         refund.sql
@@ -65,7 +68,9 @@ public final class CancelRule {
                         REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                 .execute();
         refund.row.setFailureCode(code);
-        String why = refund.row.getFirstSentAt() == null ? "no send was begun" : "no send has paid";
+        String why = refund.row.getFirstSentAt() == null
+                ? "the refund was never sent"
+                : "the provider has not paid the refund";
         new UnclaimedRefund(refund, actor, why).cancel();
     }
 }

@@ -12,10 +12,12 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund that a worker has locked under its {@link Fence}. Only this class begins a call or writes a worker's decision, and only a fence
- * yields an instance. A provider's response is evidence and needs no fence: see {@link CallResults}.
+ * A refund that a worker has locked under its {@link Fence}. Only this class can start a provider call or write a worker's decision, and
+ * the only way to get an instance is to present a current fence. A provider's response is evidence and needs no fence; see
+ * {@link CallResults}.
  *
- * <p>Each write returns false if one of its {@link FenceStatements} matched no row; roll back then. Not thread-safe.
+ * <p>Each write returns false if one of its {@link FenceStatements} matched no row. The transaction must then be rolled back. Not
+ * thread-safe.
  */
 final class ClaimedRefund {
     final LockedRefund refund;
@@ -26,7 +28,10 @@ final class ClaimedRefund {
         this.fenced = fenced;
     }
 
-    /** Null unless the fence is that of the refund's current claim. A claim whose lease has ended stays current until it is replaced. */
+    /**
+     * Locks the refund. Returns null unless the fence belongs to the refund's current claim. A claim whose lease has expired stays current
+     * until another worker takes over.
+     */
     static @Nullable ClaimedRefund lock(DSLContext sql, Fence fence) {
         var fenced = new FenceStatements(sql, fence);
         LockedRefund refund = LockedRefund.lock(sql, REFUND_JOBS.ID.eq(fence.jobId()), id -> fenced.lock());
@@ -41,7 +46,7 @@ final class ClaimedRefund {
         return refund.save(fenced::updateDuringClaim) && fenced.beginCall(refund.now());
     }
 
-    /** Also stores the first send's time and request, which later sends repeat byte for byte. */
+    /** Records that a send starts. The first send also stores its time and its request, which later sends repeat byte for byte. */
     boolean beginSend(String request) {
         RefundJobsRecord row = refund.row;
         row.setSentRequest(Objects.requireNonNullElse(row.getSentRequest(), request));
@@ -54,7 +59,7 @@ final class ClaimedRefund {
                 && fenced.stopCall(rejection.reason(), rejection.note(), retryAfter);
     }
 
-    /** Moves the refund out of {@code running}, together with the other changes to its row. */
+    /** Moves the refund out of {@code running}, and saves the other changes to its row in the same statement. */
     boolean endClaim(TransitionCause cause, String worker, String reason) {
         refund.row.setClaimId(null);
         refund.row.setLeaseUntil(null);

@@ -11,13 +11,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * After a data loss, a refund that was open at the time is sent only once an operator has decided so, because its send or its cancel may
- * be lost (docs/how-to/restore.md). Until then it is in manual review with the reason {@code data_loss}. The same applies to a refund
- * that may replace one that was cancelled after the loss.
+ * Moves refunds to manual review, with the reason {@code data_loss}, after the database has lost data (docs/how-to/restore.md).
+ *
+ * <p>For a refund that was open at the time, the record of a send or of a cancel may be lost. So the refund is sent only after an operator
+ * has decided to send it. The same applies to a new refund that may replace one that was cancelled after the loss.
  */
 public final class DataLossReview {
 
-    // The restore guide has callers repeat their lost requests within this time.
+    // The restore guide asks callers to repeat their lost requests within this time.
     private static final Duration TIME_TO_REPEAT_REQUESTS = Duration.ofDays(7);
 
     private DataLossReview() {}
@@ -26,13 +27,14 @@ public final class DataLossReview {
     public static boolean startUnlessAccepted(LockedRefund refund) {
         boolean isAccepted =
                 refund.row.getProviderRefundId() != null && refund.history().mayCurrentKeyHavePaid();
-        // Only new evidence ends a review, so evidence that has already arrived must be evaluated first.
+        // Only newly arriving evidence ends a review, so evidence that is already stored must be evaluated before the
+        // review starts.
         return !isAccepted && refund.history().unread().isEmpty() && startIfUndecided(refund);
     }
 
     /**
-     * Moves a refund to review in place of its next send. This catches one that was running or already in review at the time of the loss,
-     * and one that has left its review for a lookup. Returns whether it did.
+     * Moves a refund to review instead of sending it, and returns whether it did. This catches a refund that was running or already in
+     * review when the data was lost, and a refund that has left its review for a lookup.
      */
     static boolean startInsteadOfSend(LockedRefund refund) {
         return refund.row.getNextAction() == NextAction.SEND && startIfUndecided(refund);
@@ -49,14 +51,15 @@ public final class DataLossReview {
         new UnclaimedRefund(
                         refund,
                         Transitions.SYSTEM_ACTOR,
-                        "the database may have lost a send or a cancel on this payment")
+                        "the database has lost data, so a send or a cancel for this payment may be missing from our records")
                 .reviewAfterDataLoss();
         return true;
     }
 
     /**
-     * For example, a lost send of 30.00 is pending at Adyen. The refund looks unsent, so the shop can cancel it, and requests 30.00 again
-     * under a new key. Until Adyen reports the first payout, only a person can find it.
+     * Whether the refund may replace one that was cancelled after the data loss. For example, a refund of 30.00 is pending at Adyen, but
+     * the record of its send was lost. The refund looks unsent, so the shop cancels it and requests 30.00 again with a new key. Until Adyen
+     * reports the first payout, only an operator can discover it.
      */
     private static boolean mayReplaceCancelledRefund(LockedRefund refund, Instant lossAt) {
         return refund.sql.fetchExists(

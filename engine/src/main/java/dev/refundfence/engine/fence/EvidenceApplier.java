@@ -38,10 +38,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies a provider's report (an <em>observation</em>) in the transaction that stores it. The <em>outflow</em>, our record of the money
- * that moved, is updated at once. An open refund does not change its outcome here: it becomes due, and the report stays <em>unread</em>
- * until the next worker that claims the refund evaluates it. A <em>proof</em> is a report that can decide a refund; a <em>hint</em> must
- * first be confirmed by a lookup, which is a query to the provider.
+ * Applies a provider's report (an observation) in the transaction that stores it.
+ *
+ * <p>The outflow, which is our record of the money, is updated immediately. But the outcome of an open refund is not decided here. The
+ * refund only becomes due, and the report is marked as <em>unread</em> until the next worker that claims the refund evaluates it.
  */
 public final class EvidenceApplier {
 
@@ -59,10 +59,10 @@ public final class EvidenceApplier {
             // A worker has claimed the refund, and will evaluate the observation when it writes its result.
             return;
         }
-        scheduleReconcile(refund, "new evidence may change the outcome");
+        scheduleReconcile(refund, "a new provider report may change the outcome");
     }
 
-    /** Operators must not go on reading "pending too long" about a refund that its provider no longer knows. */
+    /** Reopens a "pending too long" review when the provider can no longer find the refund, because that reason would mislead operators. */
     public static void onPendingRefundNotFound(LockedRefund refund, String providerRefundId) {
         if (refund.row.getReviewReason() == ReviewReason.PENDING_TOO_LONG
                 && providerRefundId.equals(refund.row.getProviderRefundId())) {
@@ -71,8 +71,8 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Call it after saving an outflow that operators have confirmed. If that settles an open refund, the refund gets one more lookup, and
-     * its worker completes it unless a lookup shows it pending or failed.
+     * Call this after saving an outflow that operators have confirmed. If the outflow pays an open refund, the refund gets one more lookup.
+     * Its worker then completes the refund, unless the lookup shows it as pending or failed.
      */
     public static void onOutflowConfirmedByOperators(DSLContext sql, Outflow confirmed) {
         Long refundId = confirmed.paysRefundId();
@@ -83,13 +83,13 @@ public final class EvidenceApplier {
         if (!refund.state().isClosed()
                 && refund.currentFence() == null
                 && refund.payoutConfirmedByOperators() != null) {
-            scheduleReconcile(refund, "operators have confirmed its payout");
+            scheduleReconcile(refund, "operators have confirmed that the refund was paid");
         }
     }
 
     /**
-     * Schedules a lookup for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
-     * lookup ends with the same problem.
+     * Schedules a lookup for an open refund that no worker has claimed. A refund in manual review leaves the review, and returns to it if
+     * the lookup finds the same problem.
      */
     private static void scheduleReconcile(LockedRefund refund, String why) {
         makeLookupDue(refund);
@@ -102,7 +102,7 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Applies a report to the outflow with the report's provider refund id, which is added if it is new.
+     * Applies a report to the outflow that has the report's provider refund ID. Adds the outflow if it is new.
      *
      * @param refund our refund that the report is about; null if none is known
      * @param outcome what the report means for that refund
@@ -117,9 +117,9 @@ public final class EvidenceApplier {
             LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
-        boolean rejectedAndPaid = refund != null && isReportedAsRejectedAndPaid(refund, outflow, reported, outcome);
+        boolean declinedAndPaid = refund != null && isReportedAsDeclinedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
-        if (refund != null && hasOvertakenResponse(outflow.outflow(), refund)) {
+        if (refund != null && hasArrivedBeforeResponse(outflow.outflow(), refund)) {
             outflow.lookUpNoEarlierThan(refund.row.getLeaseUntil());
         }
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
@@ -130,10 +130,11 @@ public final class EvidenceApplier {
             reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == ReportSource.EVENT) {
-            if (rejectedAndPaid) {
+            if (declinedAndPaid) {
                 PaymentReads.requestAndStopSends(Objects.requireNonNull(refund).payment);
             } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
-                // The outflow's payment has another id than the report's if the caller has corrected that since.
+                // The outflow's payment and the report's payment differ if the caller has since corrected the payment's
+                // ID.
                 Stream.concat(
                                 LockedPayment.lock(
                                         sql, origin.provider(), origin.account(), reported.providerPaymentIds())
@@ -147,10 +148,10 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Whether a webhook has reported the success of a refund whose worker still waits for the provider's response. That response will prove
-     * the success, so a lookup is needed only if the worker dies.
+     * Whether a webhook has reported a success while the refund's worker is still waiting for the provider's response. That response will
+     * prove the success, so a lookup is needed only if the worker crashes.
      */
-    private static boolean hasOvertakenResponse(Outflow outflow, LockedRefund refund) {
+    private static boolean hasArrivedBeforeResponse(Outflow outflow, LockedRefund refund) {
         OutflowStatus status = outflow.status();
         return refund.currentFence() != null
                 && refund.row.getId().equals(outflow.paysRefundId())
@@ -169,27 +170,28 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Whether one report shows a provider's refund as paid, and another as rejected for a cause such as a low balance. A rejection means that
-     * the money never left, so it contradicts the success whichever came first, unlike money that came back later.
+     * Whether one report shows a provider's refund as paid, and another shows it as declined, for example for a low balance. A decline
+     * means that the money never left, so it contradicts the success in either order. A refund that was paid and later returned is not a
+     * contradiction.
      */
-    private static boolean isReportedAsRejectedAndPaid(
+    private static boolean isReportedAsDeclinedAndPaid(
             LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
         ReportedRefund.Status proven = before.outflow().status().proven();
         if (proven == ReportedRefund.Status.SUCCEEDED) {
-            return isRejectionNeedingReview(outcome);
+            return isDeclineNeedingReview(outcome);
         }
         return proven == ReportedRefund.Status.FAILED
                 && reported.status() == ReportedRefund.Status.SUCCEEDED
                 && refund.history().observations().stream()
                         .filter(earlier -> reported.providerRefundId().equals(earlier.providerRefundId()))
-                        .anyMatch(earlier -> isRejectionNeedingReview(earlier.outcome()));
+                        .anyMatch(earlier -> isDeclineNeedingReview(earlier.outcome()));
     }
 
-    private static boolean isRejectionNeedingReview(ProviderOutcome outcome) {
+    private static boolean isDeclineNeedingReview(ProviderOutcome outcome) {
         return outcome instanceof Failed failed && failed.reviewReason() != null;
     }
 
-    /** Whether the report says that the refund was paid, at a time later than the proven failure that its outflow records. */
+    /** Whether the report says that the refund was paid after the time of its proven failure. */
     private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
         return reported.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.FAILED
@@ -198,16 +200,16 @@ public final class EvidenceApplier {
     }
 
     /**
-     * A settlement file may list money that came back under a new refund id, but with our idempotency key. Reports the outflow that had
-     * completed the refund as failed too, for a lookup to confirm.
+     * A settlement file may list returned money under a new refund ID, but with our idempotency key. In that case, this method also reports
+     * the refund's original outflow as failed, and a lookup then checks that report.
      */
     private static void reportOriginalOutflowAsFailed(LockedRefund refund, String returnId, Origin origin) {
-        String booked = refund.row.getProviderRefundId();
+        String recordedId = refund.row.getProviderRefundId();
         if (refund.state() == RefundState.SUCCEEDED
-                && booked != null
-                && !booked.equals(returnId)
+                && recordedId != null
+                && !recordedId.equals(returnId)
                 && !refund.history().refundIdsFailedUnderEarlierKeys().contains(returnId)) {
-            var returned = new ReportedRefund(booked, List.of(), null, ReportedRefund.Status.FAILED);
+            var returned = new ReportedRefund(recordedId, List.of(), null, ReportedRefund.Status.FAILED);
             applyReport(refund.sql, null, returned, origin, returned.outcome());
         }
     }
@@ -222,7 +224,8 @@ public final class EvidenceApplier {
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
             List<String> payment = List.of(refund.payment.row().getProviderPaymentId());
             for (String candidate : candidates) {
-                // A hint would have it confirmed again, which wakes this refund for the same unclear lookup.
+                // Reporting this proven refund as a hint would trigger another confirmation. That would wake our
+                // refund, only to repeat the same ambiguous lookup.
                 if (isProvenToHaveLeft(refund.sql, origin, candidate)) {
                     continue;
                 }
@@ -230,16 +233,15 @@ public final class EvidenceApplier {
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
-            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes
-            // a lookup.
+            // Neither Mismatch nor Unknown says whether money was paid. So record an unconfirmed outflow, which
+            // triggers a lookup.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
                     response.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
-            // failureIsFinal is true, so that this unclear response cannot make a refund that is proven failed lower
-            // the
-            // payment's refundable amount again.
+            // Pass failureIsFinal as true. Otherwise this unclear response could make a refund that is proven to have
+            // failed reduce the refundable balance again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             applyReport(refund.sql, refund, unclear, hint, outcome);
         }
@@ -251,11 +253,11 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Saves a changed outflow. If its money has come back, and no other outflow is known to have paid its succeeded refund, that refund
-     * becomes {@code returned}. Returns whether anything changed.
+     * Saves a changed outflow, and returns whether anything changed. If the money was returned, its succeeded refund becomes
+     * {@code returned}, unless another outflow is known to have paid that refund.
      *
      * @param locked the refund that this transaction has locked; null if none
-     * @param code why the money came back, as the calling service will see it
+     * @param code why the money was returned, as the caller will see it
      */
     public static boolean saveOutflow(
             DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
@@ -279,17 +281,19 @@ public final class EvidenceApplier {
             row.setFailureCode(FencedWrites.toStoredFailureCode(code));
             replaceUnconfirmedProviderRefundId(refund);
             new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, code).markReturned();
-            // The runbook finds this line by its first word.
+            // The runbook tells operators to search the log for "refund_returned".
             Transactions.afterCommit(
                     refund.sql,
                     () -> LOG.warn(
-                            "refund_returned: job {}: {}; the payment's balance is open again", row.getId(), code));
+                            "refund_returned: job {} was returned ({}); its amount is refundable again",
+                            row.getId(),
+                            code));
         }
     }
 
     /**
-     * Replaces the refund's provider refund id by a local one, if operators entered it and the provider never confirmed it. The id may
-     * belong to another refund, whose webhooks must not match this one.
+     * Replaces the provider refund ID with a local one, if operators entered the ID and the provider never confirmed it. The ID may belong
+     * to another refund, and that refund's webhooks must not match this one.
      */
     private static void replaceUnconfirmedProviderRefundId(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
@@ -309,9 +313,14 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Whether the provider's repeated report of a refund must be applied to that refund's outflow again. True if the outflow has no proven
-     * status, or a final one that differs from the report's. While the outflow has a hint that awaits its lookup, true only if nothing is
-     * proven and operators have entered another amount than the provider reports. False if there is no outflow. Reads without a lock.
+     * Whether a repeated report from the provider must be applied to its outflow again. Reads without a lock.
+     *
+     * <ul>
+     *   <li>If there is no outflow, the result is false.
+     *   <li>If the outflow has a hint that awaits its lookup, the result is true only if nothing is proven, and operators have entered a
+     *       different amount than the provider reports.
+     *   <li>Otherwise the result is true if the outflow has no proven status, or has a final status that differs from the report.
+     * </ul>
      */
     public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
         OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
@@ -337,8 +346,8 @@ public final class EvidenceApplier {
             row.setNextRunAt(due);
         }
         row.setNextAction(NextAction.RECONCILE);
-        // A hold, such as a missing approval, blocks only sends, so lift it for the lookup. The claim after the
-        // lookup sets it again.
+        // A hold, such as a missing approval, blocks only sends, so lift it for the lookup. The next claim after the
+        // lookup restores the hold.
         if (Waits.holdReason(row) != null) {
             Waits.setWaitingForProvider(row);
         }
@@ -346,8 +355,8 @@ public final class EvidenceApplier {
 
     private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
-        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there
-        // again.
+        // The refund is already in manual review for a wrong amount, so another mismatch would only lead to the same
+        // review.
         if (outcome instanceof ProviderOutcome.Mismatch
                 && refund.row.getReviewReason() == ReviewReason.AMOUNT_MISMATCH) {
             return false;
@@ -358,7 +367,10 @@ public final class EvidenceApplier {
                         || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent));
     }
 
-    /** If the caller's old system and we have both paid one key, a line with the id of either payout says nothing about the other. */
+    /**
+     * Whether both the caller's previous system and we have paid the same operation key. A settlement line about one of the two payouts
+     * then says nothing about the other.
+     */
     private static boolean isOneOfTwoSystemsPayouts(LockedRefund refund, Outflow named) {
         return named.confirmedAt() != null && refund.outflows().stream().anyMatch(Outflow::assigned);
     }

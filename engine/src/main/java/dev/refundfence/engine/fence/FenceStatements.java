@@ -19,20 +19,23 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fence: the statements by which a worker takes a refund, begins its call and writes the result (docs/explanation/fencing.md).
+ * The fence: the SQL statements with which a worker claims a refund, starts its provider call and writes the result. See
+ * docs/explanation/fencing.md.
  *
- * <p>For example, worker A claims a refund of 30.00 as attempt 1, sends it and stalls. Worker B takes it over as attempt 2, and completes
- * it. A wakes and wants to write "retry". A's statements ask for attempt 1, so they match no row.
+ * <p>For example, worker A claims a refund of 30.00 as attempt 1, sends it and stalls. Worker B takes over as attempt 2, and completes the
+ * refund. Worker A wakes up and tries to reschedule it. A's statements require attempt 1, so they match no row.
  *
- * <p>Each UPDATE returns whether it matched its row. On false, roll the transaction back. Lock the refund's payment before any of them.
- * {@code changes} is the refund's row in memory, and supplies the other changed columns; the fence's own are always spelt out here. Times
- * are the database's. Not thread-safe.
+ * <p>Lock the refund's payment before running any of these statements. Each UPDATE returns whether it matched its row; if not, roll the
+ * transaction back. The parameter {@code changes} is the refund's row in memory, and supplies the other changed columns. The columns of the
+ * fence itself are always set explicitly here. All times come from the database's clock. Not thread-safe.
  */
 record FenceStatements(DSLContext sql, Fence fence) {
 
     /**
-     * The refund is still under this fence's claim. The claim id is needed because a database that has lost commits issues the same
-     * attempt again. The lease is no condition: a slow worker may write until another has taken over.
+     * Matches the refund only while this fence's claim is still the current one.
+     *
+     * <p>The attempt number alone is not enough, because a database that has lost commits can issue the same number again. The lease is
+     * deliberately not checked: a slow worker may write until another worker has taken over.
      */
     private Condition refundIsUnderFence() {
         return DSL.and(
@@ -42,7 +45,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 REFUND_JOBS.CLAIM_ID.eq(fence.claimId().toString()));
     }
 
-    /** This fence's row of {@code refund_attempts}, unless its claim has ended. */
+    /** Matches this fence's row in {@code refund_attempts}, unless the claim has ended. */
     private Condition attemptIsOpen() {
         return DSL.and(
                 REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()),
@@ -51,7 +54,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 REFUND_ATTEMPTS.ENDED_AT.isNull());
     }
 
-    /** Gives a ready refund to this fence, whose attempt must be the next. */
+    /** Assigns a ready refund to this fence. The fence's attempt number must be exactly one higher than the refund's. */
     boolean claim(RefundJobsRecord changes) {
         int rows = sql.update(REFUND_JOBS)
                 .set(changes)
@@ -65,7 +68,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
         return rows == 1;
     }
 
-    /** Takes the refund from this fence, and gives it to {@code successor}. {@link Claims} has checked that the lease is over. */
+    /** Moves the refund from this fence to {@code successor}. {@link Claims} has already checked that the lease has expired. */
     boolean takeOver(Fence successor, RefundJobsRecord changes) {
         int rows = sql.update(REFUND_JOBS)
                 .set(changes)
@@ -76,7 +79,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
         return rows == 1;
     }
 
-    /** Records the new claim. Unique keys reject an attempt or a claim id that was issued before. */
+    /** Records the new claim. Unique keys reject an attempt number or a claim ID that was already issued. */
     void openAttempt(NextAction kind, String worker, Instant now) {
         sql.insertInto(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.JOB_ID, fence.jobId())
@@ -88,7 +91,10 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 .execute();
     }
 
-    /** Begins a worker's step. A late worker gets null, and so is rejected before anything is decided. */
+    /**
+     * Locks the refund at the start of a worker's step. Returns null if the claim has ended, so a stale worker stops before it decides
+     * anything.
+     */
     @Nullable
     RefundJobsRecord lock() {
         return sql.selectFrom(REFUND_JOBS)
@@ -97,7 +103,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 .fetchOne();
     }
 
-    /** Records that the claim's one call to the provider begins. A second copy of the activity matches no row. */
+    /** Records that the claim's one provider call starts. If the activity runs a second time, this statement matches no row. */
     boolean beginCall(Instant now) {
         int rows = sql.update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.CALLED_AT, now)
@@ -110,7 +116,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
         return rows == 1;
     }
 
-    /** Records why the claim's call is not made. A call that has begun cannot be declared stopped. */
+    /** Records why the claim's call is not made. A call that has already started cannot be recorded as stopped. */
     boolean stopCall(StopReason reason, String note, Duration retryAfter) {
         int rows = sql.update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.STOP_REASON, reason)
@@ -122,7 +128,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
         return rows == 1;
     }
 
-    /** Changes the refund and keeps the claim, as when begin-call stores the request that is sent. */
+    /** Updates the refund without ending the claim, for example to store the request that is about to be sent. */
     boolean updateDuringClaim(RefundJobsRecord changes) {
         int rows =
                 sql.update(REFUND_JOBS).set(changes).where(refundIsUnderFence()).execute();
@@ -130,8 +136,8 @@ record FenceStatements(DSLContext sql, Fence fence) {
     }
 
     /**
-     * Completes, reschedules or fails the refund, or sends it to review. A late worker cannot write "retry" over "done", even if it got
-     * past {@link #lock}.
+     * Ends the claim and moves the refund to its next state. A stale worker cannot overwrite "succeeded" with "retry", even if it somehow
+     * got past {@link #lock}.
      */
     boolean endClaim(RefundState next, RefundJobsRecord changes) {
         int rows = sql.update(REFUND_JOBS)

@@ -34,17 +34,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Allows one provider call per claim (one worker's exclusive right to act on a refund), however many copies of the Temporal activity run,
- * and stores the call's result. The {@link Fence} identifies the claim.
+ * Allows at most one provider call per claim, however often Temporal runs the activity, and stores the call's result. The {@link Fence}
+ * identifies the claim.
  *
- * <p>The result is committed before {@link FencedWrites} acts on it. If the worker dies after that commit, the next write finds the stored
- * response and decides from it. If it dies between the response and that commit, the claim shows a begun call without a result: the outcome is
- * unknown, and the next call is a lookup, which asks the provider what became of the send.
+ * <p>The result is committed before {@link FencedWrites} acts on it. If the worker crashes after that commit, the next write finds the
+ * stored response and decides from it. If the worker crashes between the response and that commit, the claim shows a started call with no
+ * result. The outcome is then unknown, so the next call is a lookup.
  *
  * <p>Thread-safe.
  */
 public final class FencedCalls {
-    /** A call must begin this soon after its claim. Otherwise a stalled worker could make many at once, exceeding the rate limit. */
+    /**
+     * A call must start this soon after its claim. Otherwise a stalled worker could wake up, make many calls together, and exceed the rate
+     * limit.
+     */
     public static final Duration MAX_DELAY_AFTER_CLAIM = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(FencedCalls.class);
@@ -55,10 +58,10 @@ public final class FencedCalls {
     private final Duration maxClaimToCallDelay;
 
     /**
-     * {@code contracts} and {@code accountByProvider} take a provider's name and return null if this process is not configured
-     * for it.
+     * The functions {@code contracts} and {@code accountByProvider} take a provider's name, and return null if this process is not
+     * configured for that provider.
      *
-     * @param maxClaimToCallDelay how long after its claim a call may begin
+     * @param maxClaimToCallDelay how long after its claim a call may still start
      */
     public FencedCalls(
             Transactions transactions,
@@ -71,12 +74,12 @@ public final class FencedCalls {
         this.maxClaimToCallDelay = maxClaimToCallDelay;
     }
 
-    /** How to read a payment at its provider, and the payment's version before that read. */
+    /** The query that reads a payment from its provider, and the payment's version before that read. */
     public record PreparedRead(PaymentQuery query, long readVersion) {}
 
     /**
-     * The read that must precede this claim's send. Null if the provider cannot show a payment's refunds, or if the claim has ended. Takes
-     * no lock.
+     * Prepares the read of the payment that must precede this claim's send. Returns null if the provider cannot show a payment's refunds,
+     * or if the claim has ended. Takes no lock.
      */
     public @Nullable PreparedRead prepareRead(Fence fence) {
         return transactions.read(sql -> {
@@ -103,12 +106,14 @@ public final class FencedCalls {
     }
 
     /**
-     * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
-     * {@link CommitUnknownException}. The reason for a rejection is stored with the claim, for {@link FencedWrites} to act on.
+     * The begin-call transaction: decides whether this claim's call may be made now, and records it if so.
      *
-     * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ} if there was no read
-     * @param readVersion the version from {@link #prepareRead}; {@code read} is ignored if the payment's version has changed since
-     * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
+     * <p>Call the provider only if the result is {@code Begun}, and never after a {@link CommitUnknownException}. If the call is rejected,
+     * the reason is stored with the claim, and {@link FencedWrites} acts on it.
+     *
+     * @param read the payment as read from the provider; {@link PaymentRead#NOT_READ} if it was not read
+     * @param readVersion the version from {@link #prepareRead}. If the payment has changed since, {@code read} is ignored
+     * @param request builds the request text, and must be a pure function. Returns null if the stored request does not match the refund
      * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a lookup, or the reverse
      */
     public BeginCallResult begin(
@@ -117,7 +122,7 @@ public final class FencedCalls {
             PaymentRead read,
             long readVersion,
             Function<SendRequest, @Nullable String> request) {
-        BeginCallResult answer = transactions.run(sql -> {
+        BeginCallResult beginResult = transactions.run(sql -> {
             ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
             if (claimed == null) {
                 return superseded();
@@ -125,8 +130,8 @@ public final class FencedCalls {
             LockedRefund refund = claimed.refund;
             RefundFacts.Call claim = refund.history().claims().getLast().call();
             if (claim.kind() != kind) {
-                throw new IllegalStateException("the claim " + fence + " was given for "
-                        + claim.kind().word() + ", not for " + kind.word() + ": no call");
+                throw new IllegalStateException("the claim " + fence + " was granted for "
+                        + claim.kind().word() + ", not for " + kind.word() + "; no call is made");
             }
             if (claim.calledAt() != null) {
                 return TransactionResult.rollBack(new BeginCallResult.AlreadySent());
@@ -140,8 +145,8 @@ public final class FencedCalls {
             }
             return kind == NextAction.SEND ? beginSend(claimed, read, request) : beginLookup(claimed);
         });
-        transactions.report(new MetricEvent.ProviderCallRequested(answer));
-        return answer;
+        transactions.report(new MetricEvent.ProviderCallRequested(beginResult));
+        return beginResult;
     }
 
     private TransactionResult<BeginCallResult> beginSend(
@@ -187,18 +192,18 @@ public final class FencedCalls {
     }
 
     public enum StoreOutcome {
-        /** The call's claim still holds the refund. */
+        /** The worker still held the claim when its result was stored. */
         IN_TIME,
         /** The call's claim had already ended, so the result was applied like a webhook or any other evidence. */
         LATE,
         DUPLICATE,
-        /** The database has lost the refund: see {@link #storeResponseOfLostRefund}. */
+        /** The refund is missing from the database. See {@link #storeResponseOfLostRefund}. */
         REFUND_LOST
     }
 
     /**
-     * Stores a call's result even if its claim has ended, because it may show that money moved. Call it only after {@code Begun}.
-     * Idempotent, also after a {@link CommitUnknownException}.
+     * Stores a call's result, even if the claim has ended, because the result may show that money was paid. Call this only after
+     * {@code Begun}. It is idempotent, so it can be repeated after a {@link CommitUnknownException}.
      */
     public StoreOutcome store(CallResult result) {
         try {
@@ -213,7 +218,8 @@ public final class FencedCalls {
     }
 
     /**
-     * Stores the response for a refund that the database has lost. It is matched to the refund if the caller repeats its request. Idempotent.
+     * Stores the response for a refund that is missing from the database. If the caller repeats its request, the response is matched to the
+     * new row. Idempotent.
      */
     public void storeResponseOfLostRefund(SendRequest send, CallResult result) {
         if (result.response() == null) {

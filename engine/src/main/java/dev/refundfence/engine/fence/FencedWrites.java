@@ -52,10 +52,11 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one write that ends a claim (one worker's exclusive right to act on a refund): locks the refund if the claim's {@link Fence} is still
- * current, evaluates all stored provider reports, and applies the decision. It needs nothing from the call, so any worker can run it. A
- * <em>lookup</em> asks the provider what became of a send; an <em>outflow</em> is our record of money that left a payment. Idempotent,
- * also after a {@link CommitUnknownException}. Thread-safe.
+ * The write that ends a claim. It locks the refund if the claim's {@link Fence} is still current, evaluates all stored provider reports,
+ * and applies the decision.
+ *
+ * <p>The write reads everything it needs from the database, so any worker can run it. It is idempotent, so it can be repeated after a
+ * {@link CommitUnknownException}. Thread-safe.
  */
 public final class FencedWrites {
     private static final int MAX_PENDING_REASON_LENGTH = 255;
@@ -77,8 +78,8 @@ public final class FencedWrites {
     }
 
     /**
-     * Decides what happens next to the refund. If that is the {@code expected} kind of decision, writes it and ends the claim. Otherwise
-     * writes nothing, and returns the new verdict.
+     * Decides what happens next to the refund. If the decision is of the {@code expected} kind, writes it and ends the claim. Otherwise
+     * writes nothing, and returns the kind of decision that now applies, so that the workflow can run that step instead.
      */
     public WriteResult write(Fence fence, Verdict expected) {
         return write(fence, expected, FencedWrites::decide);
@@ -86,23 +87,23 @@ public final class FencedWrites {
 
     /** Lets tests force a decision. */
     WriteResult write(Fence fence, Verdict expected, Policy policy) {
-        WriteResult answer;
+        WriteResult writeResult;
         try {
-            answer = transactions.run(sql -> write(sql, fence, expected, policy));
+            writeResult = transactions.run(sql -> write(sql, fence, expected, policy));
         } catch (DuplicateKeyException | OutflowOfAnotherRefundException taken) {
             if (taken instanceof DuplicateKeyException key && !key.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
             Decision review = new Decision.ManualReview(
                     ReviewReason.OUTCOME_UNKNOWN,
-                    Decision.Explanation.because("the provider's refund belongs to another refund already"));
-            answer = transactions.run(sql -> write(sql, fence, expected, (refund, contract) -> review));
+                    Decision.Explanation.because("the provider refund ID already belongs to another refund"));
+            writeResult = transactions.run(sql -> write(sql, fence, expected, (refund, contract) -> review));
         }
-        transactions.report(new MetricEvent.ResultWriteRequested(answer));
-        return answer;
+        transactions.report(new MetricEvent.ResultWriteRequested(writeResult));
+        return writeResult;
     }
 
-    /** The provider's refund that would complete this refund already belongs to another refund. Rolls the transaction back. */
+    /** Thrown to roll the transaction back when the provider's refund that would complete this refund already belongs to another one. */
     private static final class OutflowOfAnotherRefundException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -110,7 +111,7 @@ public final class FencedWrites {
     private TransactionResult<WriteResult> write(DSLContext sql, Fence fence, Verdict expected, Policy policy) {
         ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
         if (claimed == null) {
-            return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
+            return TransactionResult.rollBack(resultForEndedClaim(sql, fence, expected));
         }
         LockedRefund refund = claimed.refund;
         ProviderContract contract = contract(refund);
@@ -119,21 +120,21 @@ public final class FencedWrites {
 
         Instant leaseUntil = refund.row.getLeaseUntil();
         if (!apply(claimed, decision, contract)) {
-            return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
+            return TransactionResult.rollBack(resultForEndedClaim(sql, fence, expected));
         }
-        // Compare last, because only the write finds out that the provider's refund id belongs to another refund.
-        // That changes the verdict to a review. If we compared first, the step "manualReview" would not find out, and
-        // would send the workflow back to "complete" forever.
+        // Compare only after writing, because only the write can discover that the provider refund ID belongs to
+        // another refund, which turns the decision into a review. If we compared first, the step "manualReview" would
+        // never discover that, and would send the workflow back to "complete" forever.
         if (decision.verdict() != expected) {
             return TransactionResult.rollBack(WriteResult.verdictChanged(decision.verdict()));
         }
         PaymentReads.afterClaimEnded(refund.payment, leaseUntil, refund.state() == RefundState.SUCCEEDED);
 
         return TransactionResult.commit(
-                new WriteResult(WriteResult.Result.APPLIED, refund.status(), decision.text(), null));
+                new WriteResult(WriteResult.Status.APPLIED, refund.status(), decision.text(), null));
     }
 
-    /** What {@link #write} would do now. Changes nothing. */
+    /** Returns the kind of decision that {@link #write} would make now. Changes nothing. */
     public Verdict preview(Fence fence) {
         return transactions.read(sql -> {
             ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
@@ -160,19 +161,20 @@ public final class FencedWrites {
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         ProviderOutcome outcome = combinedOutcome(refund, contract);
-        // Operators' confirmation stands in for an unanswered lookup, but not for one that shows pending or failed.
+        // If operators have confirmed the payout, that replaces a lookup that got no response. It does not override a
+        // lookup that shows the refund as pending or failed.
         String confirmed = outcome instanceof Unknown ? refund.payoutConfirmedByOperators() : null;
         if (confirmed != null) {
             outcome = new ProviderOutcome.Succeeded(confirmed);
         }
         Decision decision = RefundPolicy.decide(history.facts(), outcome, contract, history.now());
         return history.hasHintSinceCallBegan()
-                ? RefundPolicy.lookUpInsteadOfResting(
+                ? RefundPolicy.withLookupForNewHint(
                         decision, Duration.between(history.now(), earliestLookupAt(refund, contract)))
                 : decision;
     }
 
-    /** Combines the provider's reports into one outcome. An unconfirmed one is left out once a lookup has shown that no money moved. */
+    /** Combines the provider's reports into one outcome. An unconfirmed report is ignored once a lookup has shown that nothing was paid. */
     private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         List<Observation> observations = history.observationsOfCurrentKey();
@@ -181,7 +183,7 @@ public final class FencedWrites {
                 .flatMap(hint -> Stream.ofNullable(hint.providerRefundId()))
                 .toList();
         if (!hintedIds.isEmpty()) {
-            // By id and not by payment, because a correction of the payment's id takes its outflows off it.
+            // Search by refund ID and not by payment, because correcting a payment's ID detaches its outflows.
             Set<String> refuted = refund.sql
                     .select(OUTFLOWS.REFERENCE)
                     .from(OUTFLOWS)
@@ -195,10 +197,11 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.outcomeOfNewestClaim();
-        if (history.facts().isLookupOfSurelyUnpaidRefund() && isAnsweredByOurRecords(current, observations)) {
+        if (history.facts().isLookupOfSurelyUnpaidRefund() && countsAsNotFound(current, observations)) {
             current = new ProviderOutcome.NotFound("our records");
         }
-        // Each hint causes a lookup when it arrives. It need not cause another whenever an unsent refund has to wait.
+        // Each hint triggers one lookup when it arrives. It need not trigger another every time an unsent refund has to
+        // wait.
         if (history.facts().sendsThatMayHaveArrived().isEmpty()
                 && current instanceof ProviderOutcome.NotSent stop
                 && SendRules.consequence(stop.reason()).effect().isTemporary()) {
@@ -208,12 +211,15 @@ public final class FencedWrites {
     }
 
     /**
-     * Whether the unclear lookup of a refund that no send can have paid counts as "not found". For example, it sees an equal refund from the
-     * provider's dashboard, and cannot tell whose that is. Our records can, and the checks before the next send deal with that money. A
-     * lookup without an answer is repeated if a report names a refund under our idempotency key. Such a report also outranks "not found"
-     * in {@link EvidenceFold}, until it is refuted.
+     * Whether an inconclusive lookup counts as "not found", for a refund that none of our sends can have paid.
+     *
+     * <p>For example, the lookup sees a dashboard refund of the same amount, and cannot tell whether it is ours. Our records show that it
+     * is not, and the send rules will deal with that money before the next send.
+     *
+     * <p>The exception is a lookup that got no response while a report shows a refund with our idempotency key. That lookup is repeated.
+     * Such a report also outranks "not found" in {@link EvidenceFold}, until the report is refuted.
      */
-    private static boolean isAnsweredByOurRecords(ProviderOutcome lookUp, List<Observation> observations) {
+    private static boolean countsAsNotFound(ProviderOutcome lookUp, List<Observation> observations) {
         return lookUp instanceof Ambiguous
                 || (lookUp instanceof Unknown
                         && observations.stream()
@@ -222,8 +228,8 @@ public final class FencedWrites {
     }
 
     /**
-     * The earliest time at which a new provider report may cause a lookup: after Retry-After, and, if a report was already waiting when
-     * this claim began, after the contract's first polling interval.
+     * The earliest time at which a new provider report may trigger a lookup. The lookup waits for the provider's Retry-After. If a report
+     * was already waiting when this claim started, the lookup also waits for the contract's first polling interval.
      */
     private static Instant earliestLookupAt(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
@@ -235,8 +241,8 @@ public final class FencedWrites {
     }
 
     /**
-     * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If the refund was claimed ahead of its
-     * {@code not_before}, because a provider's report had proven its outcome, the next call also waits for that time.
+     * The earliest time for the next call, which is after both {@code wait} and the provider's Retry-After. A refund can be claimed before
+     * its {@code not_before} time when a report proves its outcome. The next call then still waits for that time.
      */
     private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
         Duration skipped = EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())
@@ -246,7 +252,7 @@ public final class FencedWrites {
         return refund.now().plus(Collections.max(List.of(wait, skipped, retryAfter)));
     }
 
-    /** Writes the decision, and returns whether the fence let it through. */
+    /** Writes the decision. Returns false if the fence rejected the write. */
     private boolean apply(ClaimedRefund claimed, Decision decision, ProviderContract contract) {
         LockedRefund refund = claimed.refund;
         RefundJobsRecord row = refund.row;
@@ -270,14 +276,15 @@ public final class FencedWrites {
                 yield claimed.endClaim(TransitionCause.DISPUTE_LOST, worker, paid.text());
             }
             case Decision.ManualReview(ReviewReason decided, Decision.Explanation why) -> {
-                boolean lacksFunds =
+                boolean isBalanceLow =
                         decided == ReviewReason.INSUFFICIENT_BALANCE || decided == ReviewReason.SELLER_BALANCE_LOW;
-                ReviewReason reason = lacksFunds && isPaidBySeller(refund) ? ReviewReason.SELLER_BALANCE_LOW : decided;
+                ReviewReason reason =
+                        isBalanceLow && isPaidBySeller(refund) ? ReviewReason.SELLER_BALANCE_LOW : decided;
                 row.setReviewReason(reason);
                 Waits.set(
                         row,
                         new WaitsFor.Review(reason),
-                        lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
+                        isBalanceLow ? refund.history().lastSendClaimedAt() : refund.now());
                 setPendingReasonAndRefundId(row, why);
 
                 yield claimed.endClaim(TransitionCause.REVIEW, worker, why.text());
@@ -286,8 +293,8 @@ public final class FencedWrites {
     }
 
     /**
-     * Sets what a rescheduled refund waits for. A wait for a top-up of our balance at the provider counts from the send, so that a top-up
-     * between the send and its response also releases the refund.
+     * Sets what a rescheduled refund waits for. A wait for a top-up is dated from the send, so that a top-up between the send and its
+     * response also releases the refund.
      */
     private static void updateWait(LockedRefund refund, ProviderContract contract) {
         if (refund.row.getNextAction() == NextAction.SEND
@@ -306,7 +313,7 @@ public final class FencedWrites {
         }
     }
 
-    /** Whether a low balance is a seller's, which says nothing about the refunds of other sellers or of the merchant. */
+    /** Whether the refund is paid from a seller's balance. If that balance is low, the merchant and other sellers are not affected. */
     private static boolean isPaidBySeller(LockedRefund refund) {
         return refund.payment.row().getSeller() != null;
     }
@@ -328,7 +335,8 @@ public final class FencedWrites {
         // The provider has also reported this refund as pending, and that report may be newer than the success, so a
         // lookup follows.
         boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
-        // Only the operators' word has completed the refund, and must not be stored as the provider's proof.
+        // If only the operators' confirmation completed the refund, the success must not be stored as proof from the
+        // provider.
         boolean isUnproven =
                 outflow.outflow().status().overruled() && combinedOutcome(refund, contract) instanceof Unknown;
         if (!isUnproven
@@ -348,8 +356,8 @@ public final class FencedWrites {
             return false;
         }
 
-        // The provider may have proven this refund's failure before its success reached us. The refund then goes
-        // straight on to the state RETURNED.
+        // The provider may have proven that this refund failed before its success reached us. In that case, the refund
+        // moves straight on to RETURNED.
         if (!outflow.outflow().isConfirmed()) {
             EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
         }
@@ -357,8 +365,8 @@ public final class FencedWrites {
     }
 
     /**
-     * Records the outflows that {@link #complete} does not: any other success in the provider's responses, and a failure that ends
-     * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
+     * Records the outflows that {@link #complete} does not record: any other success among the provider's responses, and a failure that
+     * finishes the refund. This is needed because {@link CallResults} records no outflow for a success that arrives during its claim.
      */
     private static void recordExtraSuccessesAndFailure(
             LockedRefund refund, Decision decision, ProviderContract contract) {
@@ -366,9 +374,9 @@ public final class FencedWrites {
             if (response.attempt() != null
                     && response.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim was applied before, and the provider may since have proven that this
-                // refund failed. Treat failures as final then, so that applying the old success again does not overturn
-                // that failure.
+                // A success from an earlier claim has already been applied, and the provider may since have proven that
+                // the refund failed. Treat failures as final here, so that applying the old success again does not
+                // overturn that failure.
                 boolean earlier = response.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,
@@ -376,9 +384,9 @@ public final class FencedWrites {
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
-        // Where a provider may retry a failed refund, an earlier report of the failure becomes the last word only now
-        // that no send can still be executed. Any other failure took full effect when it was stored. Applying it again
-        // would let a worker that has stalled since then overwrite newer proof that the refund was paid after all.
+        // If the provider may retry failed refunds, an earlier report of a failure becomes final only now that no send
+        // can still arrive. Any other failure took full effect when it was stored. Applying such a failure again would
+        // let a stalled worker overwrite newer proof that the refund was paid after all.
         if (decision instanceof Decision.Fail
                 && !contract.isFailureFinal()
                 && !(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Failed)
@@ -408,8 +416,8 @@ public final class FencedWrites {
         }
     }
 
-    /** The answer for a claim that has ended: either its write was applied before, or another worker has taken the refund over. */
-    private static WriteResult answerForEndedClaim(DSLContext sql, Fence fence, Verdict expected) {
+    /** The result for a claim that has already ended, either because its write was applied earlier or because another worker took over. */
+    private static WriteResult resultForEndedClaim(DSLContext sql, Fence fence, Verdict expected) {
         TransitionCause endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))
@@ -430,7 +438,7 @@ public final class FencedWrites {
             return WriteResult.verdictChanged(written);
         }
         return new WriteResult(
-                WriteResult.Result.ALREADY_APPLIED,
+                WriteResult.Status.ALREADY_APPLIED,
                 LockedRefund.lock(sql, fence.jobId()).status(),
                 endedAs.word(),
                 null);

@@ -26,19 +26,22 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets and lifts holds ({@link SendRules#findHold}). A held refund is {@code ready} without a due time, and waits for something like an
- * approval or the end of a dispute. A hold only spares workers useless attempts: the check before each send would reject the refund anyway.
+ * Sets and lifts holds (see {@link SendRules#findHold}). A refund on hold is {@code ready} but has no due time, and waits for an approval
+ * or for the end of a dispute. A hold only saves workers from useless attempts: the send rules would stop the refund anyway.
  */
 public final class Holds {
 
     private Holds() {}
 
-    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: neither one that came with its request nor a later one. */
+    /**
+     * Whether the refund needs an approval, and has none that covers its current {@link #approvalDigest}. An approval can come with the
+     * request, or be given later.
+     */
     public static boolean lacksApproval(LockedRefund refund) {
         return lacksApproval(refund.sql, refund.row, refund.payment.row());
     }
 
-    /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
+    /** Like {@link #lacksApproval(LockedRefund)}, but the refund need not be locked. */
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         return lacksApproval(
                 row,
@@ -50,7 +53,7 @@ public final class Holds {
                         PaymentTables.IS_APPROVED_SEND));
     }
 
-    /** {@code isApproved}: whether the refund has an approved proposal to send it with that {@link #approvalDigest}. */
+    /** The same check, where {@code isApproved} says whether the refund has an approved send with the given {@link #approvalDigest}. */
     public static boolean lacksApproval(RefundJobsRecord row, PaymentsRecord payment, Predicate<String> isApproved) {
         return row.getApprovalRequired()
                 && !approvalDigest(row, payment).equals(row.getApprovedDigest())
@@ -74,7 +77,7 @@ public final class Holds {
                 SentFields.hashOfPresentValues(row)));
     }
 
-    /** Holds a new refund before its row is inserted. */
+    /** Puts a new refund on hold, before its row is inserted. */
     public static void holdNewRefund(RefundJobsRecord row, HoldReason hold) {
         setHold(row, hold, row.getCreatedAt());
         // Start a workflow although no call is due, so that the refund shows in Temporal's UI.
@@ -82,7 +85,7 @@ public final class Holds {
         row.setWakeAt(row.getCreatedAt());
     }
 
-    /** Stores a request to approve the send of this refund, for an operator to accept or reject, unless the same one is already waiting. */
+    /** Stores a request for an operator to approve or reject this refund. Does nothing if an identical request is already waiting. */
     public static void requestSendApproval(LockedPayment payment, RefundJobsRecord refund) {
         String providerPaymentId = payment.row().getProviderPaymentId();
         String seller = payment.row().getSeller();
@@ -112,12 +115,15 @@ public final class Holds {
         row.insert();
     }
 
-    /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
+    /**
+     * Sets or lifts the hold of a ready refund, according to the current state of the refund and its payment. Returns whether the row
+     * changed.
+     */
     public static boolean setOrLift(LockedRefund refund) {
         return setOrLift(refund, null);
     }
 
-    /** {@code allBooks}: null to read the books if they are needed. */
+    /** If {@code allBooks} is null, the payment's records are read only when they are needed. */
     static boolean setOrLift(LockedRefund refund, @Nullable PaymentBooks allBooks) {
         RefundJobsRecord row = refund.row;
         if (refund.state() != RefundState.READY) {

@@ -30,8 +30,8 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund};
- * {@link #markHandled} is the one write here.
+ * Reads {@code refund_jobs} without a lock, and converts rows to domain types. The only write here is {@link #markHandled}; other changes
+ * go through {@link LockedRefund}.
  */
 public final class Jobs {
     private static final ObjectReader METADATA = JsonMapper.shared().readerForMapOf(String.class);
@@ -45,7 +45,7 @@ public final class Jobs {
                 .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()));
     }
 
-    /** Selects no refund if there is no key. */
+    /** Matches the refunds with any of these keys. An empty collection matches nothing. */
     public static Condition hasAnyKey(Collection<RefundKey> keys) {
         Map<String, List<String>> byCaller = keys.stream()
                 .collect(Collectors.groupingBy(
@@ -67,7 +67,7 @@ public final class Jobs {
                 .fetchMap(REFUND_JOBS.OPERATION_KEY);
     }
 
-    /** Removes a returned or unpaid refund from the operators' to-do list. Returns whether it was on that list. */
+    /** Removes a returned or unpaid refund from the operators' inbox. Returns whether it was in the inbox. */
     public static boolean markHandled(DSLContext sql, long id) {
         return sql.update(REFUND_JOBS)
                         .setNull(REFUND_JOBS.WAITS_FOR)
@@ -84,7 +84,7 @@ public final class Jobs {
         return new Money(row.getAmountMinor(), row.getCurrency());
     }
 
-    /** The refund's request without reason and metadata, which must not reach Temporal. */
+    /** The refund's request without its reason and metadata, which may hold personal data and must not reach Temporal. */
     public static ValidRefundRequest request(RefundJobsRecord row) {
         return new ValidRefundRequest(key(row), row.getPaymentId(), amount(row), ValidRefundRequest.Extras.NONE);
     }

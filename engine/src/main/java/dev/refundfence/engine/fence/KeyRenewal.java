@@ -6,22 +6,24 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 
 /**
- * The one exception to the rule that all sends of a refund carry the same idempotency key (the provider key).
+ * Replaces a refund's idempotency key (the provider key). This is the one exception to the rule that all sends of a refund use the same
+ * key.
  *
- * <p>For example, Adyen receives a refund of 45.00, and then rejects it by webhook because the balance is too low. After the top-up, the
- * same key would only get Adyen's first response again, and Stripe likewise repeats a rejection for a day. Such a key is used up: nothing was
- * paid under it, and nothing can be. So the refund's next send gets the {@linkplain ProviderKey#next next key}. The key is kept while
- * a send with it has no known outcome.
+ * <p>For example, Adyen receives a refund of 45.00, and then declines it by webhook because the balance is too low. After the top-up, the
+ * same key would only get Adyen's first response again. Stripe likewise replays a decline for a day. Such a key is used up: nothing was
+ * paid with it, and nothing can be. So the refund's next send gets the {@linkplain ProviderKey#next next key}. A key is never replaced
+ * while the outcome of a send with that key is unknown.
  *
- * <p>A refund that operators send without its reversal gets the next key too, because a provider rejects a known key with other parameters.
+ * <p>When operators send a refund without its reversal, it also gets the next key, because a provider does not accept a known key with
+ * different parameters.
  */
 final class KeyRenewal {
 
     private KeyRenewal() {}
 
     /**
-     * Replaces a used-up key in the locked row, unless the refund may have been paid. Call it when a worker claims the refund for a send,
-     * before the attempt number is raised and the row is written.
+     * Replaces a used-up key in the locked row, unless the refund may have been paid. Call this when a worker claims the refund for a send,
+     * before the attempt number is increased and the row is written.
      */
     static void renewIfUsedUp(LockedRefund refund) {
         if (isKeyUsedUp(refund) && !mayRefundHaveBeenPaid(refund)) {
@@ -29,7 +31,10 @@ final class KeyRenewal {
         }
     }
 
-    /** Replaces the key of a locked row, so that its request is rendered anew. No send under the old key may have paid, or still pay. */
+    /**
+     * Replaces the key in a locked row, and clears the stored request so that it is built again. Call this only if no send with the old key
+     * can have been paid, or can still be paid.
+     */
     static void renew(RefundJobsRecord row) {
         row.setProviderKey(new ProviderKey(row.getProviderKey()).next().value());
         row.setKeyRenewedAfterAttempt(row.getAttempt());

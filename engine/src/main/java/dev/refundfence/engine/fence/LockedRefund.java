@@ -43,11 +43,17 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund, locked for one transaction after its {@link LockedPayment}, with the history that was loaded under that lock. Its state changes
- * through {@link Claims}, through {@link ClaimedRefund} for a worker, and through {@link UnclaimedRefund} for everybody else. Not thread-safe.
+ * A refund that is locked for one transaction, together with the history that was loaded under the lock. Its {@link LockedPayment} is
+ * always locked first.
+ *
+ * <p>The refund's state changes in three ways: {@link Claims} assigns it to a worker, that worker writes through {@link ClaimedRefund}, and
+ * everybody else uses {@link UnclaimedRefund}. Not thread-safe.
  */
 public final class LockedRefund {
-    /** How long after its due time the dispatcher leaves a refund to its workflow. After that the run may be lost, so it steps in. */
+    /**
+     * How long the dispatcher waits after a refund's due time, so that the workflow can claim the refund first. After that, the workflow
+     * may have been lost, so the dispatcher steps in.
+     */
     public static final Duration WORKFLOW_HEAD_START = Duration.ofSeconds(3);
 
     public final DSLContext sql;
@@ -60,7 +66,7 @@ public final class LockedRefund {
     private boolean isLockedByItsWorkflow;
 
     private LockedRefund(LockedPayment payment, RefundJobsRecord row) {
-        // Detached, so that neither the record nor a copy can store itself past the fence.
+        // Detach the record, so that neither it nor a copy can bypass the fence by storing itself.
         row.detach();
         this.sql = payment.sql;
         this.payment = payment;
@@ -68,12 +74,12 @@ public final class LockedRefund {
         this.history = RefundHistoryReader.read(sql, row);
     }
 
-    /** Null if the caller has no refund with this key. */
+    /** Locks the refund with this key. Returns null if there is none. */
     public static @Nullable LockedRefund lock(DSLContext sql, RefundKey key) {
         return lock(sql, Jobs.hasKey(key));
     }
 
-    /** Null if no refund has this key at the provider. */
+    /** Locks the refund that has this idempotency key at the provider. Returns null if there is none. */
     public static @Nullable LockedRefund lockByProviderKey(
             DSLContext sql, String provider, String account, String providerKey) {
         return lock(
@@ -84,7 +90,7 @@ public final class LockedRefund {
                         REFUND_JOBS.PROVIDER_KEY.eq(providerKey)));
     }
 
-    /** Locks by an id that was read from this database, so the row exists. */
+    /** Locks the refund with this ID. The ID must have been read from this database, so that the row exists. */
     public static LockedRefund lock(DSLContext sql, long jobId) {
         return Objects.requireNonNull(lock(sql, REFUND_JOBS.ID.eq(jobId)), "refunds are never deleted");
     }
@@ -99,7 +105,10 @@ public final class LockedRefund {
                         .fetchOne());
     }
 
-    /** The order of locks: finds the refund without a lock, locks its payment, and then lets {@code lockRow} lock the refund by its id. */
+    /**
+     * Takes the locks in the required order: finds the refund without a lock, locks its payment, and then locks the refund with
+     * {@code lockRow}.
+     */
     static @Nullable LockedRefund lock(
             DSLContext sql, Condition which, Function<Long, @Nullable RefundJobsRecord> lockRow) {
         var found = sql.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
@@ -116,7 +125,7 @@ public final class LockedRefund {
         return row == null ? null : new LockedRefund(payment, row);
     }
 
-    /** A copy of the stored row. Changing the copy changes nothing. */
+    /** Returns a copy of the stored row. Changes to the copy are never saved. */
     public RefundJobsRecord row() {
         return row.original();
     }
@@ -138,7 +147,7 @@ public final class LockedRefund {
         return id;
     }
 
-    /** Attaches a report that was stored without a refund. Fails with a duplicate key if the report is attached already. */
+    /** Matches a report that was stored without a refund to this refund. Fails with a duplicate key error if it is already matched. */
     public Observation matchObservation(long id) {
         sql.insertInto(OBSERVATION_MATCHES)
                 .set(OBSERVATION_MATCHES.OBSERVATION_ID, id)
@@ -174,7 +183,7 @@ public final class LockedRefund {
         history = history.with(history.claims(), RefundHistoryReader.evidence(sql, row));
     }
 
-    /** Call it after writing to {@code refund_attempts}, if this transaction still decides from the history. */
+    /** Call this after writing to {@code refund_attempts}, if the transaction will still make a decision from the history. */
     void reloadClaims() {
         history = history.with(RefundHistoryReader.claims(sql, row), history.evidence());
     }
@@ -184,7 +193,7 @@ public final class LockedRefund {
         return history().facts();
     }
 
-    /** Reads the payment's refunds and outflows. This refund is always listed singly, even if the others are loaded only as a sum. */
+    /** Reads the payment's refunds and outflows. This refund always has its own entry, even if the others are loaded only as a total. */
     public PaymentBooks books() {
         return payment.booksAround(history.asBooksEntry(row.original()));
     }
@@ -197,9 +206,11 @@ public final class LockedRefund {
     }
 
     /**
-     * The provider's id of this refund's only payout, if a webhook has reported its success, and two operators have confirmed that in
-     * place of a lookup; else null. For example, the response to our 70.00 is lost, and the seller disconnects just after the webhook. No
-     * lookup is answered any more, so operators see the 70.00 in the dashboard and use {@code confirm_outflow}.
+     * Returns the provider refund ID of this refund's only payout, if a webhook reported its success and two operators confirmed that
+     * instead of a lookup. Otherwise returns null.
+     *
+     * <p>For example, the response to our refund of 70.00 is lost, and the seller disconnects just after the webhook arrives. Lookups no
+     * longer work, so operators find the 70.00 in the provider's dashboard and choose {@code confirm_outflow}.
      */
     @Nullable
     String payoutConfirmedByOperators() {
@@ -232,8 +243,8 @@ public final class LockedRefund {
     }
 
     /**
-     * Prepares the row for the state {@code paid_another_way}. All present external money counts as seen, so a case opens if some of it
-     * comes back, or if much more leaves.
+     * Prepares the row for the state {@code paid_another_way}. All current external money is marked as seen. A case therefore opens if
+     * some of that money is returned, or if much more leaves the payment.
      */
     void markAsPaidAnotherWay(TransitionCause how) {
         PaymentBooks books = payment.allBooks();
@@ -274,7 +285,7 @@ public final class LockedRefund {
         return Jobs.sendRequest(row, payment.row());
     }
 
-    /** The workflow will see this transaction's changes itself, so the dispatcher need not wake it for them. */
+    /** Notes that the refund's own workflow runs this transaction. The workflow sees the changes, so the dispatcher need not wake it. */
     public void markLockedByItsWorkflow() {
         isLockedByItsWorkflow = true;
     }
@@ -285,8 +296,8 @@ public final class LockedRefund {
     }
 
     /**
-     * Notes that the refund's workflow is reading the row, so that the dispatcher need not wake it, and puts the refund back into the queue
-     * for its next step. An update of the row must follow.
+     * Notes that the refund's workflow is reading the row, so that the dispatcher need not wake it. Also queues the refund for its next
+     * step. The row must be saved afterward.
      */
     void acknowledgeWakeUp() {
         markLockedByItsWorkflow();
@@ -295,7 +306,7 @@ public final class LockedRefund {
         row.setLane(Lanes.forNextStep(this));
     }
 
-    /** When the dispatcher must look after a refund whose workflow knows its present row; null for "when it is due". */
+    /** When the dispatcher should check on a refund whose workflow has seen the current row. Null means as soon as the refund is due. */
     private @Nullable Instant wakeAtForItsWorkflow() {
         Instant due = row.getNextRunAt();
         if (currentFence() == null && due != null && due.isAfter(now())) {
@@ -305,9 +316,7 @@ public final class LockedRefund {
         return row.getLeaseUntil();
     }
 
-    /**
-     * After a worker was rejected a claim, writes only {@code lane} and {@code wake_at}, if the latter changed. Returns whether it wrote.
-     */
+    /** Saves {@code lane} and {@code wake_at} after a rejected claim, but only if {@code wake_at} has changed. Returns whether it wrote. */
     boolean saveWakeUpIfChanged() {
         if (Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))) {
             return false;
@@ -323,9 +332,9 @@ public final class LockedRefund {
         return true;
     }
 
-    // Sets the lane (the dispatcher's queue) for the refund's next step, and wake_at if the workflow must learn of a
-    // change although no provider call is due. For example, after a cancel over HTTP the waiting workflow is woken,
-    // reads the row and ends.
+    // Sets the lane (the dispatcher's queue) for the refund's next step. Also sets wake_at if the workflow must learn
+    // of a change although no provider call is due. For example, after a cancel over HTTP, the waiting workflow is
+    // woken, reads the row and finishes.
     private void requeue() {
         if (isAdmitted()) {
             return;
@@ -346,7 +355,7 @@ public final class LockedRefund {
         boolean update(RefundJobsRecord changes);
     }
 
-    /** Queues the refund for its next step, and writes its row with {@code statement}. Returns whether that matched. */
+    /** Queues the refund for its next step, and writes its row with {@code statement}. Returns whether the statement matched the row. */
     boolean save(Statement statement) {
         row.setUpdatedAt(now());
         requeue();
@@ -355,7 +364,7 @@ public final class LockedRefund {
         return matched;
     }
 
-    /** Writes when the refund is due and what it waits for, as after a hold or a webhook. Cannot change its state or its claim. */
+    /** Saves when the refund is due and what it waits for, for example after a hold or a webhook. Cannot change its state or its claim. */
     void saveSchedule() {
         if (!save(this::updateSchedule)) {
             throw changedUnderLock();
@@ -372,12 +381,13 @@ public final class LockedRefund {
         return rows == 1;
     }
 
-    /** Selects the refund, unless this transaction has changed its state through another object, which would be a bug. */
+    /** Matches the refund, unless this transaction has changed its state through another object, which would be a bug. */
     Condition isAsLoaded() {
         return REFUND_JOBS.ID.eq(row.getId()).and(REFUND_JOBS.STATE.eq(row.original(REFUND_JOBS.STATE)));
     }
 
     IllegalStateException changedUnderLock() {
-        return new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
+        return new IllegalStateException(
+                "refund " + Jobs.key(row) + " changed while it was locked; nothing was written");
     }
 }

@@ -24,12 +24,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refunds that wait because the merchant's balance at their provider, or their seller's, is too low. If the provider has rejected such
- * a refund, it is in review as {@code insufficient_balance} or {@code seller_balance_low}. If the provider has queued it, it is polled as usual, because the provider pays it by itself
- * after a top-up.
+ * The refunds that are waiting because the merchant's or the seller's balance at the provider is too low.
  *
- * <p>An operator reports a top-up with one write to the provider's controls, however many refunds wait. A periodic task then releases them
- * page by page, also after a crash. A released refund passes every check of a send again, and waits anew if the money is still not enough.
+ * <p>If the provider declined such a refund, the refund is in review as {@code insufficient_balance} or {@code seller_balance_low}. If the
+ * provider queued it, we poll it as usual, because the provider pays it automatically after a top-up.
+ *
+ * <p>When an operator reports a top-up, we write one row, however many refunds are waiting. A periodic task then releases the refunds page
+ * by page, and continues after a crash. A released refund must pass the send rules again, and waits again if the balance is still too low.
  * Thread-safe.
  */
 public final class LowBalances {
@@ -43,9 +44,9 @@ public final class LowBalances {
     private static final List<WaitsFor> LOW_BALANCE_WAITS =
             Stream.concat(MERCHANT_WAITS.stream(), SELLER_WAITS.stream()).toList();
 
-    // A refund stays in review while an operator's decision on it awaits approval. The gate would stop it anyway, and
-    // the decision could then no longer be approved.
-    private static final Condition IS_REJECTED_AND_UNDECIDED = REFUND_JOBS
+    // A refund stays in review while an operator's decision on it awaits approval. The send rules would stop the refund
+    // anyway, and the decision could then no longer be approved.
+    private static final Condition IS_DECLINED_AND_UNDECIDED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW)
             .andNotExists(DSL.selectOne()
@@ -62,13 +63,13 @@ public final class LowBalances {
             .and(REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.NOW))
             .and(REFUND_JOBS.UPDATED_AT.lt(PROVIDER_CONTROLS.TOPPED_UP_AT));
 
-    /** The operator who has reported the top-up that releases the refund; null if none does. */
+    /** The operator who reported the top-up that releases the refund; null if no top-up releases it. */
     private static final Field<String> RELEASING_OPERATOR = DSL.field(DSL.select(PROVIDER_CONTROLS.TOPPED_UP_BY)
             .from(PROVIDER_CONTROLS)
             .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
             .and(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
             .and(REFUND_JOBS.WAITING_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
-            .and(IS_REJECTED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
+            .and(IS_DECLINED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
 
     private final Transactions transactions;
     private final WaitingRefunds.GroupScans waitingRefundScan =
@@ -79,13 +80,13 @@ public final class LowBalances {
     }
 
     /**
-     * What waits for a top-up of one balance in one currency.
+     * The refunds in one currency that wait for a top-up of one balance.
      *
-     * @param missingMinor the sum of the waiting refunds, in minor units. It ignores what is left of the balance, so a smaller top-up may
-     *     be enough
-     * @param since when the oldest of them was sent, in UTC
-     * @param ofSeller whether the balance is a seller's, and not the merchant's own
-     * @param seller that seller; null for the merchant, and if the payments name none, as Stripe's destination charges do
+     * @param missingMinor the total of the waiting refunds, in minor units. The remaining balance is not subtracted, so a smaller top-up
+     *     may be enough
+     * @param since when the oldest of these refunds was sent, in UTC
+     * @param ofSeller whether the balance belongs to a seller, and not to the merchant
+     * @param seller that seller; null for the merchant, and for payments that specify no seller, such as Stripe's destination charges
      */
     public record LowBalance(
             String provider,
@@ -96,7 +97,10 @@ public final class LowBalances {
             boolean ofSeller,
             @Nullable String seller) {}
 
-    /** The exact sums by provider, currency and seller; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
+    /**
+     * Returns the exact totals by provider, currency and seller; empty if no refund is waiting. Reads only the refunds that wait for a
+     * top-up.
+     */
     public List<LowBalance> list() {
         return transactions.read(sql -> sumByBalance(
                 sql,
@@ -105,7 +109,7 @@ public final class LowBalances {
     }
 
     /**
-     * As {@link #list}, but cheap, for a metric: counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
+     * A cheaper {@link #list} for metrics, which counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
      */
     public static List<LowBalance> listCapped(DSLContext sql) {
         return sumByBalance(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
@@ -143,8 +147,9 @@ public final class LowBalances {
     }
 
     /**
-     * Releases the refunds that were sent before their provider's last top-up: a rejected one is sent again, and a queued one is polled now.
-     * Each call continues where the last one ended, and releases at most {@code limit} of each kind and provider. Returns their ids.
+     * Releases the refunds that were sent before their provider's last top-up, and returns their IDs. A declined refund is sent again, and
+     * a queued refund is polled immediately. Each call continues where the previous one stopped, and releases at most {@code limit} refunds
+     * per provider and kind of wait.
      */
     public List<Long> releaseToppedUp(int limit) {
         return transactions.read(sql -> waitingRefundScan.next(sql, RELEASING_OPERATOR.isNotNull(), limit)).stream()

@@ -11,11 +11,11 @@ import java.util.Locale;
 import org.jooq.DSLContext;
 
 /**
- * Lets operators find a refund by a value of its metadata. For example, {@code email=Jane@example.com} is stored as a hash, and a search for
+ * Lets operators find a refund by a metadata value. For example, {@code email=Jane@example.com} is stored as a hash, and a search for
  * {@code jane@example.com} in the field {@code email} computes the same hash.
  *
- * <p>Every entry is indexed, whichever fields the installation lets operators search. So naming another field needs no pass over the
- * stored refunds. The methods run in the current transaction.
+ * <p>Every metadata entry is indexed, whichever fields are configured as searchable. So a field can be made searchable later without
+ * indexing the stored refunds again. All methods run in the current transaction.
  */
 public final class MetadataIndex {
 
@@ -23,12 +23,12 @@ public final class MetadataIndex {
 
     private MetadataIndex() {}
 
-    /** Ignores the value's case, and blanks around it. */
+    /** Hashes a metadata entry, ignoring the value's case and any whitespace around it. */
     public static String hash(String field, String value) {
         return Sha256.hex(field + "=" + value.strip().toLowerCase(Locale.ROOT)).substring(0, HASH_LENGTH);
     }
 
-    /** Runs no statement for a refund without metadata. */
+    /** Indexes the refund's metadata. Runs no statement if the refund has none. */
     static void add(DSLContext sql, RefundJobsRecord refund) {
         Inserts.all(
                 sql,
@@ -39,7 +39,7 @@ public final class MetadataIndex {
                         .toList());
     }
 
-    /** A hash can confirm a guess of the value, so it is erased with the metadata. */
+    /** Erases the hashes together with the metadata, because a hash would let somebody confirm a guessed value. */
     public static void erase(DSLContext sql, Collection<Long> refundIds) {
         sql.deleteFrom(METADATA_INDEX)
                 .where(METADATA_INDEX.JOB_ID.in(refundIds))

@@ -28,17 +28,16 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a decision about a refund needs, read after its row is locked. A <em>claim</em> is one worker's turn to
- * call the provider for the refund, and an <em>observation</em> is a stored report from the provider, such as a response or a webhook.
+ * Everything that a decision about a refund needs: its row, its claims and the provider's reports. It is read after the row is locked.
  *
- * @param row the refund. If it is locked, its changes in this transaction show in {@link #facts}
+ * @param row the refund. If the row is locked, {@link #facts} includes this transaction's changes to it
  * @param now the database's time
  * @param claims oldest first
  */
 public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, List<Claim> claims, Evidence evidence) {
 
     /**
-     * What the refund's provider allows.
+     * Whether sends to the refund's provider are paused.
      *
      * @param providerPauseReason null unless sends to the provider are paused, or recovery mode is on
      * @param changedAt when sends to the provider were last paused or resumed; null if never
@@ -57,18 +56,20 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
             Duration retryAfter,
             boolean endedInReview) {}
 
-    /** {@code ofEarlierKeys}: the observations under an idempotency key (provider key) that {@link KeyRenewal} has since replaced. */
+    /** The refund's observations. {@code ofEarlierKeys} holds those for an idempotency key that {@link KeyRenewal} has since replaced. */
     record Evidence(List<Observation> all, List<Observation> ofEarlierKeys, Map<Observation, Instant> unread) {}
 
     /**
-     * Reads the refund's history. Unless its payment is locked, use the history only for display, and decide nothing on it. The response to a
-     * call in flight may be stored during the read even then, unless the refund is locked too.
+     * Reads the refund's history. If the payment is not locked, use the result only for display. Even with the payment locked, the response
+     * to a call in flight can be stored during the read, unless the refund is locked too.
      */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         return RefundHistoryReader.read(sql, job);
     }
 
-    /** As {@link #read}, for display, of one caller's refunds in their order. The statements do not grow with the number of refunds. */
+    /**
+     * Like {@link #read}, for displaying several refunds of one caller. Keeps their order. More refunds do not need more SQL statements.
+     */
     public static List<RefundHistory> readAll(DSLContext sql, List<RefundJobsRecord> jobs) {
         return RefundHistoryReader.readAll(sql, jobs);
     }
@@ -92,7 +93,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
         return evidence.all();
     }
 
-    /** The observations that no worker has evaluated yet, each with when it became unread. */
+    /** The observations that no worker has evaluated yet, each with the time when it was flagged. */
     public Map<Observation, Instant> unread() {
         return evidence.unread();
     }
@@ -103,7 +104,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
         return pauses.providerPauseReason();
     }
 
-    /** The observation with this id, which must be about this refund. */
+    /** Returns the observation with this ID, which must be about this refund. */
     public Observation observation(long id) {
         return observations().stream()
                 .filter(observation -> observation.id() == id)
@@ -112,8 +113,8 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The facts that the rules decide on. They cover only the claims under the current provider key, because time limits restart with each
-     * key.
+     * The facts that the rules decide on. They cover only the claims under the current idempotency key, because the time limits restart
+     * with each key.
      */
     public RefundFacts facts() {
         List<RefundFacts.Call> calls = claims.stream()
@@ -137,8 +138,8 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The refund as an entry in {@link PaymentBooks}. Leaves out the time of its unanswered sends, which only the rules for the
-     * payment's other refunds need.
+     * The refund as an entry in {@link PaymentBooks}. Omits the time of sends that got no response, which is needed only to decide about
+     * the payment's other refunds.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
         return PaymentTables.toRefund(job, job.getFirstSentAt() != null && !hasUndeclinedSend(), null);
@@ -149,8 +150,8 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The observations that still count after a key renewal: all but the rejections under earlier provider keys, and the reports about a
-     * provider's refund that failed under such a key.
+     * The observations that still count after the idempotency key was replaced. This excludes declines under earlier keys, and all reports
+     * about a provider's refund that failed under an earlier key.
      */
     List<Observation> observationsOfCurrentKey() {
         Set<String> failed = refundIdsFailedUnderEarlierKeys();
@@ -161,7 +162,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 .toList();
     }
 
-    /** The provider's ids of the refunds that are proven to have failed under earlier provider keys. */
+    /** The provider's IDs of the refunds that are proven to have failed under earlier idempotency keys. */
     Set<String> refundIdsFailedUnderEarlierKeys() {
         return evidence.ofEarlierKeys().stream()
                 .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Failed)
@@ -169,7 +170,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 .collect(Collectors.toSet());
     }
 
-    /** Whether the provider has proven that its refund under the present key has failed, for a reason that allows another send. */
+    /** Whether the provider has proven that the refund failed under the current idempotency key, for a reason that allows another send. */
     public boolean hasRetryableFailure() {
         return EvidenceFold.fold(observationsOfCurrentKey(), ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, true)
                         instanceof ProviderOutcome.Failed failed
@@ -177,8 +178,8 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The review reason of the provider's newest proven rejection or failure, under any idempotency key; null if there is no such report, or
-     * it needs no operator.
+     * The review reason of the provider's latest proven decline or failure, under any idempotency key. Null if there is no such report, or
+     * if it needs no review.
      */
     public @Nullable ReviewReason reviewReasonOfLastRejection() {
         return observations().stream()
@@ -190,7 +191,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 .orElse(null);
     }
 
-    /** When the newest claim for a send was granted; now if there is none. */
+    /** When the latest claim for a send was granted; the current time if there was none. */
     Instant lastSendClaimedAt() {
         return claims.reversed().stream()
                 .map(Claim::call)
@@ -200,20 +201,17 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 .orElse(now);
     }
 
-    /** Whether the provider may have carried out one of our sends. */
+    /** Whether the provider may have processed one of our sends. */
     private boolean hasUndeclinedSend() {
         return claims.stream().map(Claim::call).anyMatch(RefundFacts.Call::isUndeclinedSendThatMayHaveArrived);
     }
 
-    /** Whether a send under the refund's present key is neither declined nor proven failed. */
+    /** Whether a send with the current idempotency key may have been paid, because it was neither declined nor proven to have failed. */
     boolean mayCurrentKeyHavePaid() {
         return !facts().undeclinedSendsThatMayHaveArrived().isEmpty() && !hasRetryableFailure();
     }
 
-    /**
-     * Whether the newest claim found that the refund's account is no longer configured, so that the provider cannot be asked about the
-     * refund.
-     */
+    /** Whether the latest claim found that the refund's account is no longer configured, so that the refund cannot be looked up. */
     public boolean isAccountNoLongerConfigured() {
         return !claims.isEmpty() && claims.getLast().call().stopReason() == StopReason.WRONG_ACCOUNT;
     }
@@ -223,11 +221,11 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
         Claim claim = claims.getLast();
         RefundFacts.Call call = claim.call();
         String why = Objects.requireNonNullElse(
-                claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
+                claim.detail(), call.isUnsent() ? "no call was started" : "no response was recorded");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // Some reasons for not making the call require a query to the provider next. Unknown causes that query, as
-            // it does for a call that got no answer.
+            // Some stop reasons require a lookup next. Returning Unknown triggers that lookup, as it does for a call
+            // that got no response.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOKUP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());
@@ -241,7 +239,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 .orElse(new ProviderOutcome.Unknown(why));
     }
 
-    /** Whether a webhook or a settlement line needs a lookup, and came too late for the newest claim's call to check it. */
+    /** Whether a webhook or a settlement line needs a lookup, and arrived too late for the latest call to have checked it. */
     boolean hasHintSinceCallBegan() {
         Instant began = claims.getLast().call().begunAt();
         return observations().stream()

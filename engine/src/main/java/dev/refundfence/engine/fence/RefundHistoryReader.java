@@ -114,8 +114,8 @@ final class RefundHistoryReader {
 
     private static RefundHistory.Pauses pauses(RefundJobsRecord job, Record controls) {
         Instant changedAt = later(controls.get(PROVIDER_CONTROLS.CHANGED_AT), controls.get(RECOVERY_STATE.CHANGED_AT));
-        // An open circuit breaker keeps a send from being retried, as a pause does, so each of its probes restarts the
-        // time limit for retries. The long waits, such as that for a capture, keep their limits.
+        // An open circuit breaker blocks retries just as a pause does, so each of its probes restarts the time limit
+        // for retries. The long waits, such as the wait for a capture, keep their limits.
         if (isRetryingSend(job)) {
             changedAt = later(changedAt, controls.get(PROVIDER_CONTROLS.BREAKER_PROBE_AT));
         }
@@ -139,7 +139,8 @@ final class RefundHistoryReader {
 
     private static boolean isRetryingSend(RefundJobsRecord job) {
         StopReason stop = Waits.stopReason(job);
-        // A refund that its own payment stops may be every probe, and must not put off its review by that.
+        // A refund that is stopped by its own payment could be chosen for every probe. That must not postpone its
+        // review.
         return job.getNextAction() == NextAction.SEND
                 && stop != null
                 && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY

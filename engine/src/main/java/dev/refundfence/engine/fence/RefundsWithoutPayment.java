@@ -13,13 +13,12 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
- * The refunds that a provider has told us of without naming their payment, for example in a webhook that carries only an id, and that we
- * are still asking it about. Any of them may already have paid the customer for the same thing as a refund or bank transfer that we are
- * about to make.
+ * The refunds that a provider has reported without identifying their payment, and that we are still looking up. For example, a webhook may
+ * carry only a refund ID. Any of these refunds may duplicate a refund or a manual payout that we are about to make.
  */
 public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
 
-    /** All such refunds of the job's merchant account. */
+    /** Returns all such refunds in the merchant account that {@code job} belongs to. */
     public static RefundsWithoutPayment ofAccount(DSLContext sql, RefundJobsRecord job) {
         return new RefundsWithoutPayment(
                 sql,
@@ -35,11 +34,13 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     }
 
     /**
-     * Whether a send or transfer must wait until the provider has named these refunds' payments. It need not if the provider lists the
-     * payment's refunds, unless one of these is too new to be in that list. Nor does it wait for a refund marked overdue (our queries have
-     * not settled it): that wait might last for ever, and operators could not end it.
+     * Whether a send or a manual payout must wait until we know which payments these refunds belong to.
      *
-     * @param askedAt a database time before we fetched the payment's refunds from the provider; unused if the provider cannot list them
+     * <p>There is no need to wait if the provider lists the payment's refunds, unless one of these refunds is too new to be in that list.
+     * We also do not wait for a refund that is marked overdue because our lookups never resolved it. That wait could last forever, and
+     * operators could not end it.
+     *
+     * @param askedAt a database time from before we read the payment's refunds; unused if the provider cannot list them
      */
     public boolean mustWaitForTheirPaymentIds(ProviderContract contract, Instant askedAt) {
         Condition mayBeUnlisted = contract.canReadRefundsOfPayment()

@@ -35,9 +35,7 @@ import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the {@link SendFacts} on which {@code SendRules} allow or reject a refund's provider call.
- */
+/** Collects the {@link SendFacts} from which {@code SendRules} decides whether a provider call may be made. */
 final class SendFactsReader {
 
     private static final Field<BigDecimal> CONFIRMED_SUM =
@@ -46,10 +44,12 @@ final class SendFactsReader {
     private SendFactsReader() {}
 
     /**
+     * Reads the facts for the refund's current claim.
+     *
      * @param contract null if this process is not configured for the refund's account
-     * @param beginWithin how long after a worker has claimed the refund its call may begin
-     * @param readVersion the payment's {@code read_version} before we fetched the payment from the provider; the result of that fetch,
-     *     {@code read}, is ignored if the version has changed since
+     * @param beginWithin how long after the claim the call may still start
+     * @param readVersion the payment's {@code read_version} before we read the payment from the provider. If the version has changed since,
+     *     {@code read} is ignored
      */
     static SendFacts read(
             LockedRefund refund,
@@ -64,7 +64,7 @@ final class SendFactsReader {
         boolean isSend = claim.kind() == NextAction.SEND;
         PaymentBooks books = refund.books();
         PaymentBooks.Refund own = books.refund(row.getId());
-        boolean mayOtherRefundBeUnderWay = isSend
+        boolean mayOtherRefundBeInProgress = isSend
                 && contract != null
                 && (books.mayOtherUnpaidRefundStillBePaid(own, contract, claim.claimedAt())
                         || RefundsWithoutPayment.ofAccount(refund.sql, row)
@@ -89,14 +89,14 @@ final class SendFactsReader {
                         books,
                         own,
                         Disputes.isDisputed(refund.payment.row()),
-                        mayOtherRefundBeUnderWay,
+                        mayOtherRefundBeInProgress,
                         isReadOutdated ? PaymentRead.NOT_READ : read,
                         history.wasInReview() ? overruledStopReasons(refund) : Set.of()));
     }
 
     /**
-     * The stop reasons that sent the refund to review, and that operators overruled with {@code send_again}. Stops from before a correction
-     * of the payment's provider id are left out, because the operators then judged a different payment.
+     * The stop reasons that put the refund in review, and that operators overruled with {@code send_again}. Stops from before a correction
+     * of the provider payment ID are left out, because the operators were then looking at a different payment.
      */
     private static Set<StopReason> overruledStopReasons(LockedRefund refund) {
         Instant correctedAt = refund.payment.row().getIdCorrectedAt();
@@ -116,9 +116,11 @@ final class SendFactsReader {
     }
 
     /**
-     * The query for reading the refund's payment at the provider. If the provider has told us of a refund without naming its payment, the
-     * query omits the refunded total that we expect, so that all refunds are listed. Equal totals could hide that refund, if another of the
-     * same amount has failed meanwhile.
+     * Builds the query that reads the refund's payment from the provider.
+     *
+     * <p>The query normally includes the refunded total that we expect. If the provider has reported a refund without identifying its
+     * payment, the total is omitted, so that all refunds are listed. Otherwise matching totals could hide that refund, if another refund of
+     * the same amount has failed meanwhile.
      */
     static PaymentQuery paymentQuery(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
 
@@ -130,7 +132,10 @@ final class SendFactsReader {
                 .withCallerFields(send.callerFields());
     }
 
-    /** The refunds that the provider has confirmed, and that no report puts in doubt. One statement reads them, so no lock is needed. */
+    /**
+     * The total of the refunds that the provider has confirmed and that no later report contradicts, in minor units. A single statement
+     * reads the total, so no lock is needed.
+     */
     private static long confirmedRefundedMinor(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
 
         if (!payment.getPlain()) {
@@ -142,7 +147,8 @@ final class SendFactsReader {
         if (payment.getReservedMinor().equals(job.getAmountMinor())) {
             return payment.getRefundedMinor();
         }
-        // The stored balance has the succeeded refunds, so only the open ones are read, such as those that are pending.
+        // The stored balance already includes the succeeded refunds, so only open refunds, such as pending ones, are
+        // added.
         var ofOpenRefunds = DSL.select(CONFIRMED_SUM)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .straightJoin(OUTFLOWS.forceIndex("ix_outflows_payment"))

@@ -13,9 +13,11 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The fields of a request that go to the provider: its provider fields, and its metadata if the account sent metadata when the refund was
- * accepted. A repeated request and an approval must have the same. Metadata that stays with us is not compared, so a later change of the
- * setting changes no stored key's answer. Thread-safe.
+ * The fields of a refund request that are passed on to the provider. These are the provider fields, and also the metadata if the account
+ * was set to send metadata when the refund was accepted.
+ *
+ * <p>A repeated request must have the same values, and an approval covers them. Metadata that is not sent is not compared, so changing the
+ * setting later does not change the response to a repeated request. Thread-safe.
  */
 public final class SentFields {
 
@@ -24,7 +26,7 @@ public final class SentFields {
 
     private SentFields() {}
 
-    /** Sets the columns of a new refund, whose caller and operation key are set already. */
+    /** Sets the columns of a new refund. The row's caller and operation key must already be set. */
     public static void store(RefundJobsRecord row, ValidRefundRequest.Extras extras, boolean sendsMetadata) {
         row.setProviderFields(
                 extras.providerFields().isEmpty() ? null : JSON.writeValueAsString(extras.providerFields()));
@@ -32,13 +34,15 @@ public final class SentFields {
         row.setSentFieldsHash(hash(row, extras.metadata(), extras.providerFields()));
     }
 
-    /** Whether a request with these fields would send what the stored refund does. An erasure does not change the answer. */
+    /**
+     * Whether a request with these fields would send the same values as the stored refund. This also works after the values were erased.
+     */
     public static boolean areSame(RefundJobsRecord stored, ValidRefundRequest.Extras extras) {
         return stored.getSentFieldsHash() == null
                 || stored.getSentFieldsHash().equals(hash(stored, extras.metadata(), extras.providerFields()));
     }
 
-    /** The hash of what the row holds now; empty if that is nothing. */
+    /** The hash of the values that the row holds now; an empty string if it holds none. */
     static String hashOfPresentValues(RefundJobsRecord row) {
         return hash(
                 row,
@@ -46,8 +50,8 @@ public final class SentFields {
                 providerFields(row.getOperationKey(), row.getProviderFields()));
     }
 
-    // Includes the refund's key, so that the hashes which an erasure leaves do not show which refunds had the same
-    // customer.
+    // The hash includes the refund's key. Otherwise the hashes that remain after an erasure would show which refunds
+    // had the same customer.
     private static String hash(RefundJobsRecord row, Map<String, String> metadata, Map<String, Object> providerFields) {
         Map<String, String> sent = row.getSendsMetadata() ? new TreeMap<>(metadata) : Map.of();
         return sent.isEmpty() && providerFields.isEmpty()

@@ -32,12 +32,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What goes with every change of a refund's state: the check against {@link RefundTransitions}, the payment's balance, the row in
- * {@code refund_transitions} and the outgoing event. An open refund reserves its amount, so only an
- * acceptance and a transition to a closed state change the balance.
+ * Does everything that accompanies a change of a refund's state. It checks the change against {@link RefundTransitions}, updates the
+ * payment's balance, adds a row to {@code refund_transitions}, and stores the outgoing event.
+ *
+ * <p>An open refund reserves its amount, so the balance changes only when a refund is accepted or moves to a final state.
  */
 public final class Transitions {
-    /** The recorded actor of a change that the application makes by itself. */
+    /** The actor that is recorded when the application makes a change automatically. */
     public static final String SYSTEM_ACTOR = "refund-fence";
 
     private static final int MAX_REASON_LENGTH = 500;
@@ -46,8 +47,8 @@ public final class Transitions {
     private Transitions() {}
 
     /**
-     * What was left of the payment when a refund was rejected as {@code exceeds_refundable}, in minor units; null for any other refund.
-     * Select it from {@code refund_jobs}.
+     * The payment's refundable balance, in minor units, at the time when a refund was rejected as {@code exceeds_refundable}. Null for any
+     * other refund. Select this field from {@code refund_jobs}.
      */
     public static Field<Long> refundableMinorAtRejection() {
         return DSL.when(
@@ -57,7 +58,7 @@ public final class Transitions {
                         .where(REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID)));
     }
 
-    /** Stores a new refund of this payment. Throws {@link DuplicateKeyException} if its key is taken. */
+    /** Stores a new refund of this payment. Throws {@link DuplicateKeyException} if a refund with its key already exists. */
     public static void insert(LockedPayment payment, RefundJobsRecord row, TransitionCause cause) {
         DSLContext sql = payment.sql;
         RefundTransitions.Row transition = RefundTransitions.require(null, cause);
@@ -77,7 +78,7 @@ public final class Transitions {
         appendHistoryAndEvent(payment, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
-            // This refund is external money to the payment's other requesters.
+            // For the payment's other requesters, this refund counts as external money.
             if (!(PaymentTables.requester(row) instanceof Requester.Shop) || !payment.canLoadRefundsAsSum()) {
                 payment.markForRecount();
             }
@@ -87,8 +88,8 @@ public final class Transitions {
     /**
      * Applies the transition, and saves any other changes to {@code refund.row}. Save the refund's outflows first.
      *
-     * @param statement the UPDATE, whose WHERE clause says who may make this change
-     * @return false if the statement matched no row; roll back then
+     * @param statement the UPDATE, whose WHERE clause decides who may make this change
+     * @return false if the statement matched no row, in which case the transaction must be rolled back
      */
     static boolean apply(
             LockedRefund refund, TransitionCause cause, String actor, String reason, LockedRefund.Statement statement) {
@@ -107,9 +108,8 @@ public final class Transitions {
             refund.row.setRejected(false);
             refund.payment.note(PaymentChange.RECORDS);
         }
-        // The provider's responses and webhooks count as evaluated once the refund leaves RUNNING or closes. If one
-        // still
-        // needs the provider's confirmation, the query for that stays scheduled in the table outflows.
+        // The provider's responses and webhooks count as evaluated once the refund leaves RUNNING or finishes. If a
+        // report still needs the provider's confirmation, that lookup stays scheduled in the outflows table.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             refund.markAllEvidenceRead();
         }
@@ -125,32 +125,33 @@ public final class Transitions {
     }
 
     /**
-     * Why a refund that has just closed stays in the operators' inbox; null if it does not. For example, support asks for 30.00 at the desk,
-     * and the provider declines them an hour later. Operators need no reminder of their own rejection or decision. Other
-     * requesters follow up on their refunds themselves.
+     * Returns why a refund that has just finished stays in the operators' inbox, or null if it does not.
+     *
+     * <p>For example, support requests 30.00 at the desk, and the provider declines the refund an hour later. Operators need no reminder of
+     * their own rejection or decision. Other requesters follow up on their refunds themselves.
      */
     private static @Nullable WaitsFor followUp(LockedRefund refund, @Nullable RefundState from, TransitionCause cause) {
         String code = refund.row.getFailureCode();
         if (refund.state() == RefundState.RETURNED) {
             return WaitsFor.Simple.RETURNED;
         }
-        // Only the shop hears of it if a refund that counted as paid fails after all. A file may have ended long ago.
+        // If a refund that was reported as paid fails after all, only the shop is notified. The refund's batch may have finished long ago.
         if (cause == TransitionCause.CONFIRM_NOTHING_MOVED
                 && from != RefundState.MANUAL_REVIEW
                 && !(PaymentTables.requester(refund.row) instanceof Requester.Shop)) {
             return WaitsFor.Simple.UNPAID;
         }
-        boolean isNewsToOperators = cause == TransitionCause.FAILED
+        boolean mustTellOperators = cause == TransitionCause.FAILED
                 || (cause == TransitionCause.CANCELLED
                         && !ProposalStatus.REJECTED.word().equals(code));
-        return isNewsToOperators && PaymentTables.requester(refund.row) instanceof Requester.Operator
+        return mustTellOperators && PaymentTables.requester(refund.row) instanceof Requester.Operator
                 ? WaitsFor.Simple.UNPAID
                 : null;
     }
 
     private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {
-        // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
-        // that the calling service gave for it.
+        // A returned refund keeps the time of its success. A refund that another system paid keeps the time that the
+        // caller declared.
         boolean keepsTime =
                 state == RefundState.RETURNED || (state == RefundState.SUCCEEDED && row.getState() == state);
         row.setState(state);
@@ -204,7 +205,7 @@ public final class Transitions {
                     transition.event(),
                     row,
                     payment.secondId(),
-                    PaymentTables.paidAmountToldToCaller(row),
+                    PaymentTables.paidAmountReportedToCaller(row),
                     historyRow.getRefundableMinor());
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());

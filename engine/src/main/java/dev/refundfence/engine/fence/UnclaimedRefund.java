@@ -12,12 +12,14 @@ import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 
 /**
- * The changes of state that need no fence: those by callers, operators and new evidence. None can move a refund that a worker has claimed.
- * Check the rules and save the refund's outflows first. Each method throws {@link IllegalStateException} if the state machine does not
- * allow it. Not thread-safe.
+ * The state changes that need no fence: those made by callers, by operators, and in response to new evidence. None of them can change a
+ * refund that a worker has claimed.
+ *
+ * <p>Check the rules and save the refund's outflows first. Each method throws {@link IllegalStateException} if the state machine does not
+ * allow the change. Not thread-safe.
  *
  * @param actor who makes the change, for the refund's history
- * @param reason why, likewise; it cannot be erased, so it must hold no personal data
+ * @param reason why, for the refund's history. The text cannot be erased, so it must not hold personal data
  */
 public record UnclaimedRefund(LockedRefund refund, String actor, String reason) {
 
@@ -30,7 +32,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.REOPENED);
     }
 
-    /** Ends a review whose cause is gone. The next call is due at once, and must pass every check again. */
+    /** Ends a review whose cause is gone. The next call is due immediately, and must pass every check again. */
     void resume(NextAction next) {
         makeDue(next, TransitionCause.REOPENED, reason);
     }
@@ -56,12 +58,12 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         cancel();
     }
 
-    /** Ends the review with a lookup, which is due at once. */
+    /** Ends the review with a lookup, which is due immediately. */
     public void lookUpAgain() {
         makeDue(NextAction.RECONCILE, TransitionCause.LOOK_UP_AGAIN, "reviewed: look_up_again");
     }
 
-    /** Ends the review with a send, which is due at once and must pass every check again. */
+    /** Ends the review with a send, which is due immediately and must pass every check again. */
     public void sendAgain() {
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_again");
     }
@@ -73,13 +75,13 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_without_reversal");
     }
 
-    /** Ends the review with a send, because the external money was for something else. {@code seenMinor} is that money's sum. */
+    /** Ends the review with a send, because the external money was for something else. {@code seenMinor} is the total of that money. */
     public void sendAsAlsoOwed(long seenMinor) {
         refund.row.setSeenMinor(seenMinor);
         makeDue(NextAction.SEND, TransitionCause.BOTH_OWED, "reviewed: both_owed");
     }
 
-    /** Books the refund as paid by this refund of the provider. {@code moved} may differ from the requested amount. */
+    /** Records the refund as paid by the given provider refund. {@code moved} is the amount paid, which may differ from the request. */
     public void confirmSucceeded(String providerRefundId, Money moved) {
         RefundJobsRecord row = refund.row;
         row.setProviderRefundId(providerRefundId);
@@ -89,7 +91,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.CONFIRM_SUCCEEDED);
     }
 
-    /** Closes the refund as unpaid. A refund that had succeeded loses its booking. */
+    /** Finishes the refund as unpaid. If the refund had succeeded, it is no longer recorded as paid. */
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
         if (row.getMovedMinor() != null) {
@@ -103,8 +105,10 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     }
 
     /**
-     * Closes the refund because a bank transfer has paid the customer. {@code unseenMinor}: the external money that the transfer has not
-     * seen, such as a dashboard refund that came before its approval. It stays unseen, so that it can open a case.
+     * Finishes the refund because a manual payout has paid the customer.
+     *
+     * @param unseenMinor the external money that the payout did not take into account, such as a dashboard refund that arrived before the
+     *     payout was approved. That money stays unseen, so that it can open a case
      */
     public void closeAfterManualPayout(long unseenMinor) {
         refund.markAsPaidAnotherWay(TransitionCause.MANUAL_PAYOUT);
@@ -113,8 +117,8 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     }
 
     /**
-     * Closes the refund because other money, such as a dashboard refund, has paid the customer. If that money falls short, the refund
-     * stays in the inbox, so that nobody forgets the difference.
+     * Finishes the refund because external money, such as a dashboard refund, has paid the customer. If that money is less than the refund,
+     * the refund stays in the inbox, so that nobody forgets the difference.
      */
     public void closeAsAlreadyPaid(long shortfallMinor) {
 

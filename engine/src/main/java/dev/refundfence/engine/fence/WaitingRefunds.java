@@ -19,9 +19,10 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 
 /**
- * Reads the refunds that wait for something, at a cost that does not depend on how many there are. The column {@code waits_for} and the
- * provider divide them into groups, and each group is one index range, the longest waiting first. Pages and gauges read the start of
- * each group, so 100,000 refunds that wait for an approval do not hide one that is in review.
+ * Reads waiting refunds at a cost that does not grow with their number.
+ *
+ * <p>The refunds are grouped by provider and by {@code waits_for}. Each group is one index range, with the longest-waiting refund first.
+ * Pages and gauges read only the start of each group, so 100,000 refunds that await approval cannot hide one that needs review.
  */
 public final class WaitingRefunds {
 
@@ -40,13 +41,13 @@ public final class WaitingRefunds {
         }
     }
 
-    /** Selects the ids of the {@link #MAX_PER_GROUP} longest waiting refunds of each chosen group. */
+    /** Selects the IDs of the {@link #MAX_PER_GROUP} longest-waiting refunds of each chosen group. */
     public static Select<Record1<Long>> longestWaitingIds(DSLContext sql, Predicate<Group> groupFilter) {
         return longestWaitingIds(sql, groupFilter, DSL.noCondition(), MAX_PER_GROUP);
     }
 
     /**
-     * Selects a page of at most {@code limit} ids per group. {@code after} is the cursor's condition on {@code waiting_since} and
+     * Selects a page of at most {@code limit} IDs per group. {@code after} is the cursor's condition on {@code waiting_since} and
      * {@code id}.
      */
     public static Select<Record1<Long>> longestWaitingIds(
@@ -62,12 +63,12 @@ public final class WaitingRefunds {
         return ids;
     }
 
-    /** Selects the ids of the refunds that meet the condition, for {@link #joinRefunds}. */
+    /** Selects the IDs of the refunds that meet the condition, for {@link #joinRefunds}. */
     public static Select<Record1<Long>> selectIds(Condition which) {
         return DSL.select(REFUND_JOBS.ID.as("listed_id")).from(REFUND_JOBS).where(which);
     }
 
-    /** {@code refund_jobs}, limited to the ids that a method of this class has selected. */
+    /** The table {@code refund_jobs}, limited to the IDs that another method of this class has selected. */
     public static Table<?> joinRefunds(Select<Record1<Long>> ids) {
         Table<?> listed = ids.asTable("listed");
         Field<Long> id = Objects.requireNonNull(listed.field(0, Long.class));
@@ -97,9 +98,7 @@ public final class WaitingRefunds {
             this.groupFilter = groupFilter;
         }
 
-        /**
-         * Continues each group's scan, and returns the ids of the refunds that match {@code wanted}, at most {@code limit} of each group.
-         */
+        /** Continues each group's scan, and returns the IDs of the refunds that match {@code wanted}, at most {@code limit} per group. */
         List<Long> next(DSLContext sql, Condition wanted, int limit) {
             return groups(sql, groupFilter).stream()
                     .flatMap(group ->

@@ -23,8 +23,8 @@ public final class Waits {
     }
 
     /**
-     * Records why our checks stopped the refund's latest provider call; if they did not, the refund waits only for its provider. Leaves a
-     * wait for a top-up of a balance at the provider as it is, unless the seller has disconnected.
+     * Records why the refund's latest call did not reach the provider. If the call was not stopped, the refund only waits for its provider.
+     * A wait for a top-up is left unchanged, unless the seller has disconnected.
      */
     static void setFromLatestStop(LockedRefund refund) {
         Wait wait = refund.facts().currentWait();
@@ -44,12 +44,12 @@ public final class Waits {
         return cause == null ? null : new Wait(cause, row.getWaitingSince());
     }
 
-    /** Null unless the refund's calls are stopped. */
+    /** Returns why the refund's calls are stopped, or null if they are not. */
     public static @Nullable StopReason stopReason(RefundJobsRecord row) {
         return row.getWaitsFor() instanceof WaitsFor.Stopped stopped ? stopped.reason() : null;
     }
 
-    /** Null unless the refund is held. */
+    /** Returns why the refund is on hold, or null if it is not. */
     public static @Nullable HoldReason holdReason(RefundJobsRecord row) {
         return row.getWaitsFor() instanceof WaitsFor.Held held ? held.reason() : null;
     }

@@ -32,20 +32,21 @@ import org.jooq.Condition;
 import org.jooq.impl.DSL;
 
 /**
- * Decides a payment's waiting refunds again whenever its facts change: those that are held, stopped or in review.
+ * Checks a payment's waiting refunds again whenever the payment changes. This covers refunds that are on hold, stopped or in review.
  *
- * <p>For example, 70.00 of 100.00 were refunded in the dashboard, so a refund of 50.00 is in review as {@code exceeds_refundable}. The
- * 70.00 come back. The transaction that stores the return ends the review, and the 50.00 are due. Being due is no right to send: every
- * row of {@link SendRules} is checked again, under a new fence.
+ * <p>For example, 70.00 of a payment of 100.00 were refunded in the dashboard, so a refund of 50.00 is in review as
+ * {@code exceeds_refundable}. Then the 70.00 are returned. The transaction that stores the return also ends the review, and the refund of
+ * 50.00 becomes due. That does not yet allow a send: every rule in {@link SendRules} is checked again, under a new fence.
  */
 public final class WakeUps {
 
     private WakeUps() {}
 
-    /** Runs just before the commit, after the balance is written. Changes no money. {@code changes} is not empty. */
+    /** Runs just before the commit, after the balance is written, and changes no amounts. {@code changes} is never empty. */
     public static void paymentChanged(LockedPayment payment, Set<PaymentChange> changes) {
         boolean disputed = Disputes.isDisputed(payment.row());
-        // A dispute holds even a refund that only waits in the queue. So does a correction, which voids approvals.
+        // A dispute puts even a queued refund on hold. A corrected registration can too, because it invalidates
+        // approvals.
         boolean mayHoldAny = disputed || changes.contains(PaymentChange.REGISTRATION);
         Condition isWaiting = REFUND_JOBS
                 .STATE
@@ -81,7 +82,7 @@ public final class WakeUps {
         }
     }
 
-    /** The books are read once, and only a refund whose wait may be over is loaded. */
+    /** Holds the payment's records, so that they are read only once. A refund is loaded only if its wait may be over. */
     private record ChangedPayment(
             LockedPayment payment, Set<PaymentChange> changes, PaymentBooks books, boolean disputed) {
         void decideAgain(long id, WaitsFor wait) {
@@ -100,12 +101,15 @@ public final class WakeUps {
             }
         }
 
-        /** A worker has stopped its send, and is about to write a wait or a review. Under its fence, the stop becomes "check again". */
+        /**
+         * Handles a worker whose send was just stopped, and that is about to write a wait or a review. If the reason may no longer apply,
+         * it is replaced under the worker's fence, so that the refund is checked again.
+         */
         void replaceOutdatedStop(Fence fence, StopReason stop) {
             if (mayBeOver(stop, fence.jobId())) {
                 ClaimedRefund claimed = Objects.requireNonNull(ClaimedRefund.lock(payment.sql, fence));
-                var checkAgain =
-                        new BeginCallResult.Rejected(StopReason.STALLED, "the payment has changed since its check");
+                var checkAgain = new BeginCallResult.Rejected(
+                        StopReason.STALLED, "the payment has changed since it was checked");
                 if (!claimed.stopCall(checkAgain, Duration.ZERO)) {
                     throw claimed.refund.changedUnderLock();
                 }
@@ -123,21 +127,24 @@ public final class WakeUps {
             return books.isWhollyChargedBack() || (hold == HoldReason.DISPUTED && !disputed);
         }
 
-        /** The gate says whether our records still stop the refund. What the provider has shown, only another read can tell. */
+        /**
+         * Whether this stop reason may no longer apply. The send rules can tell for reasons that come from our own records. For reasons
+         * that come from the provider's data, only another read of the payment can tell.
+         */
         private boolean mayBeOver(StopReason reason, long refundId) {
 
-            boolean isRegisteredAnew = changes.contains(PaymentChange.REGISTRATION);
+            boolean hasRegistrationChanged = changes.contains(PaymentChange.REGISTRATION);
             return switch (reason) {
                 case DISPUTED, EXTERNAL_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE ->
                     books.isWhollyChargedBack()
                             || SendRules.findReasonsToStop(PayoutFacts.ofRecords(books, refundId, disputed)).stream()
                                     .noneMatch(stop -> stop.reason() == reason);
 
-                case REFUNDS_UNEXPLAINED -> isRegisteredAnew || changes.contains(PaymentChange.PAID_OUT);
-                case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(PaymentChange.CAPTURE);
-                case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED, SELLER_DISCONNECTED -> isRegisteredAnew;
-                // Also CAPTURED_LESS: a caller that gave the payment in the wrong unit has probably done so for the
-                // refund too.
+                case REFUNDS_UNEXPLAINED -> hasRegistrationChanged || changes.contains(PaymentChange.PAID_OUT);
+                case NOT_CAPTURED, CAPTURE_ENDED -> hasRegistrationChanged || changes.contains(PaymentChange.CAPTURE);
+                case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED, SELLER_DISCONNECTED -> hasRegistrationChanged;
+                // This includes CAPTURED_LESS. A caller that registered the payment in the wrong unit has probably made
+                // the same mistake in the refund.
                 default -> false;
             };
         }
@@ -159,15 +166,18 @@ public final class WakeUps {
                     && review == history.reviewReasonOfLastRejection()
                     && !history.mayCurrentKeyHavePaid();
 
-            // The gate would stop a refund with a waiting proposal anyway,
-            // and the proposal could then no longer be approved.
+            // The send rules would stop a refund with a waiting proposal anyway, and the proposal could then no longer
+            // be approved.
             if ((isDeclineOver || (stop != null && isCauseThatMayBeOver.test(stop))) && !refund.hasWaitingProposal()) {
-                new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "its payment has changed")
+                new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "the refund's payment has changed")
                         .resume(isDeclineOver ? NextAction.SEND : refund.row.getNextAction());
             }
         }
 
-        /** For example, the provider has declined 30.00 twice for a dispute that we heard of only later, and that dispute is now won. */
+        /**
+         * Whether the reason for a decline may be gone. For example, the provider declined 30.00 twice because of a dispute that we learned
+         * of only later, and that dispute is now won.
+         */
         private boolean mayDeclineBeOver(ReviewReason review) {
             return review == ReviewReason.PAYMENT_DISPUTED
                     ? changes.contains(PaymentChange.DISPUTED) || books.isWhollyChargedBack()

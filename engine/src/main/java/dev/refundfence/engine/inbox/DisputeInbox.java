@@ -29,8 +29,8 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the reports of disputes from providers, settlement files and callers. Each report is one transaction, which locks the payment,
- * stores the report and blocks or releases the payment's unsent refunds. Every method is idempotent. Thread-safe.
+ * Stores dispute reports from providers, settlement files and callers. Each report is handled in one transaction, which locks the payment,
+ * stores the report, and holds or releases the payment's unsent refunds. Every method is idempotent.
  */
 public final class DisputeInbox {
     private final Transactions transactions;
@@ -52,8 +52,8 @@ public final class DisputeInbox {
      * {@code disputeId} is reported again, its highest amount is kept. Returns the updated payment; empty if this caller has no such
      * payment.
      *
-     * @param disputeId of the same form as an operation key
-     * @param lostMinor above zero, in the payment's currency; null for the whole payment
+     * @param disputeId has the same format as an operation key
+     * @param lostMinor a positive amount in the payment's currency; null for the whole payment
      * @param disputed the new value for {@link #setDisputed}. A repeat of a known loss never clears that flag, because the caller may have
      *     set it since for another dispute
      */
@@ -81,28 +81,28 @@ public final class DisputeInbox {
     }
 
     /**
-     * Stores a dispute's webhook. If it names no payment, it is applied to the payment that an earlier or later webhook of the same dispute
-     * names. Returns whether it has updated a registered payment, which a repeated webhook does not.
+     * Stores a dispute webhook. If it does not identify a payment, it is applied to the payment identified by an earlier or later webhook
+     * of the same dispute. Returns whether a registered payment was updated, which is false for a duplicate webhook.
      */
     boolean storeEvent(String provider, String account, Dispute event) {
         return transactions.write(sql -> {
-            boolean namesPayment = !event.providerPaymentIds().isEmpty();
-            List<String> ids = namesPayment
+            boolean identifiesPayment = !event.providerPaymentIds().isEmpty();
+            List<String> ids = identifiesPayment
                     ? event.providerPaymentIds()
                     : DisputeReports.paymentIds(sql, provider, account, event.id());
             LockedPayment.lock(sql, provider, account, ids);
             // To prevent deadlocks, a transaction may wait only for its first row lock. Saving the report locks the
             // report's row, so count that as the first lock even if no payment was locked above.
             LockedPayment.noteLockAndMayWait(sql);
-            if (!namesPayment) {
+            if (!identifiesPayment) {
                 ids = DisputeReports.saveWithoutPayment(sql, provider, account, event);
             }
             var withPayment = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
             boolean applied = storeUnderEachPaymentId(sql, provider, account, withPayment);
-            for (Dispute kept : namesPayment
+            for (Dispute earlier : identifiesPayment
                     ? DisputeReports.findWithoutPayment(sql, provider, account, event)
                     : List.<Dispute>of()) {
-                applied |= storeUnderEachPaymentId(sql, provider, account, kept);
+                applied |= storeUnderEachPaymentId(sql, provider, account, earlier);
             }
 
             return applied;
@@ -137,7 +137,7 @@ public final class DisputeInbox {
 
     /**
      * Lowers the payment's balance by a chargeback in a settlement file, until the provider or two operators confirm or refute it. The
-     * status of {@code chargeback} is {@code FAILED} if the file shows that the money came back.
+     * status of {@code chargeback} is {@code FAILED} if the file shows that the chargeback was reversed.
      */
     public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
         // failureIsFinal is false, because a chargeback that was reversed can be made again.
@@ -157,9 +157,9 @@ public final class DisputeInbox {
             boolean saved = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
-                Outflows.markCallerReportedChargebacksDoubtful(payment);
+                Outflows.flagCallerReportedChargebacks(payment);
                 // The file reverses a chargeback that does not lower our balance: we may have missed the loss, or the
-                // id is wrong. Fetch the payment from the provider to find out.
+                // ID is wrong. Fetch the payment from the provider to find out.
                 if (isReversal && !outflow.outflow().lowersBalance()) {
                     PaymentReads.requestAndStopSends(payment);
                 }

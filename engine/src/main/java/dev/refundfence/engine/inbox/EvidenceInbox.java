@@ -46,13 +46,12 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores providers' webhooks and settlement lines, whenever they arrive and even if they match no refund. Unlike a worker's writes, they
- * need no fencing token. A <em>hint</em> is a report that a lookup at the provider must check; a <em>proof</em> needs no check.
- * Thread-safe.
+ * Stores webhooks and settlement lines whenever they arrive, even if they match no refund. Unlike a worker's writes, these writes need no
+ * fencing token. {@link Origin} says whether a report is trusted (a proof) or must be verified by a lookup (a hint).
  */
 public final class EvidenceInbox {
 
-    /** The longest event id that fits into the column {@code dedup_key} beside the account's name. A longer one is hashed. */
+    /** The longest event ID that fits into the column {@code dedup_key} beside the account's name. A longer one is hashed. */
     private static final int MAX_UNHASHED_EVENT_ID_LENGTH = 100;
 
     // Kept small, because the payment stays locked until the COMMIT, and other transactions wait only two seconds for a
@@ -70,13 +69,16 @@ public final class EvidenceInbox {
         /** The report was stored as {@code observationId}, and is about one of our refunds; {@code refund} is that refund's request. */
         record Matched(long observationId, ValidRefundRequest refund) implements InboxResult {}
 
-        /** The stored report matches no refund of ours but names a payment of ours, whose balance it lowers until it is looked up. */
+        /**
+         * The stored report matches one of our payments but none of our refunds. It lowers that payment's balance while it is being
+         * verified.
+         */
         record ExternalRefund(long observationId) implements InboxResult {}
 
         /** The report was stored, and matches no known refund and no known payment. */
         record Unmatched(long observationId) implements InboxResult {}
 
-        /** The same event was stored before: nothing was done. */
+        /** The same event was already stored, so nothing changed. */
         record Duplicate() implements InboxResult {}
     }
 
@@ -93,8 +95,8 @@ public final class EvidenceInbox {
         }
     }
 
-    // A repeat is not ignored: the provider or operators may have refuted the first report, and it may have become true
-    // since.
+    // A repeated report is applied again. The provider or operators may have refuted it the first time, and it may have
+    // become true since.
     private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
         transactions.write(sql -> {
             LockedRefund refund = lockMatchingRefund(sql, origin, about, reported);
@@ -113,7 +115,7 @@ public final class EvidenceInbox {
                         line.amount().toString()));
     }
 
-    /** Stores the refunds of a provider's list that our records lack, to be checked by lookups. Idempotent. */
+    /** Stores the listed refunds that are missing from our records, to be verified by lookups. Idempotent. */
     public void storeListedRefunds(
             String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
@@ -122,10 +124,10 @@ public final class EvidenceInbox {
         var origin = Origin.ofLookup(provider, account, contract, Origin.Grade.HINT);
         for (ProviderEvent event : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, listed))) {
             String status = event.response().statusWord();
-            InboxResult answer =
+            InboxResult result =
                     store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
             ReportedRefund reported = event.refund();
-            if (answer instanceof InboxResult.Duplicate
+            if (result instanceof InboxResult.Duplicate
                     && reported != null
                     && transactions.read(sql -> EvidenceApplier.mustApplyAgain(sql, origin, reported))) {
                 applyRepeatedReport(origin, event.refundRef(), reported);
@@ -134,23 +136,23 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Marks as confirmed the succeeded refunds in the provider's list that we did not send, which saves one lookup for each. Overrules no
-     * earlier confirmation, no decision of operators and no report of a failure. Idempotent.
+     * Confirms the succeeded external refunds in the provider's list, which saves one lookup for each. Never overrides an earlier
+     * confirmation, an operator's decision or a reported failure. Idempotent.
      */
     public void confirmListedRefunds(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
         var origin = Origin.ofLookup(query.provider(), query.account(), contract, Origin.Grade.PROOF);
-        List<ProviderEvent> outside = listed.stream()
+        List<ProviderEvent> external = listed.stream()
                 .filter(event -> ListedRefunds.isSucceededExternalRefund(event, query))
                 .toList();
-        List<ProviderEvent> toConfirm = outside.isEmpty()
-                ? outside
-                : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, outside));
+        List<ProviderEvent> toConfirm = external.isEmpty()
+                ? external
+                : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, external));
         for (int from = 0; from < toConfirm.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
             List<ProviderEvent> part =
                     toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
             transactions.write(sql -> {
                 LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
-                part.forEach(event -> ListedRefunds.confirmUnlessDecidedOrDoubted(sql, origin, event));
+                part.forEach(event -> ListedRefunds.confirmUnlessDecidedOrContradicted(sql, origin, event));
                 return true;
             });
         }
@@ -165,7 +167,7 @@ public final class EvidenceInbox {
         });
     }
 
-    /** The provider's ids of the payment's refunds that lower its balance, or that the provider has ever shown. Reads without a lock. */
+    /** The provider's IDs of the payment's refunds that lower its balance, or that the provider has ever shown. Reads without a lock. */
     public List<String> knownRefundIds(PaymentQuery payment) {
         var at = new Payment.ProviderRef(payment.provider(), payment.account(), payment.providerPaymentId());
         return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
@@ -201,8 +203,8 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Stores that a payment's money was never collected. Nothing of it can be refunded until operators decide, even if the payment is
-     * registered only later.
+     * Records that a payment was never collected. The payment cannot be refunded until operators decide, even if it is only registered
+     * later.
      */
     public void storeUncollected(Origin origin, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
@@ -220,7 +222,10 @@ public final class EvidenceInbox {
         wakeRefundsAwaitingCapture(origin, List.of(event.providerPaymentId()));
     }
 
-    /** Makes the payment's refunds due that wait for its money. Every sale causes a call, which costs one read unless a refund is open. */
+    /**
+     * Wakes the refunds that are waiting for the payment to be captured. This is called for every sale, so it costs only one query unless a
+     * refund is open.
+     */
     public void wakeRefundsAwaitingCapture(Origin origin, List<String> providerPaymentIds) {
         boolean hasOpenRefund = transactions.read(sql -> sql.fetchExists(
                 PAYMENTS,
@@ -235,7 +240,10 @@ public final class EvidenceInbox {
         }
     }
 
-    /** Applies the hint to the payments that it names, or has unregistered ones fetched later. Returns whether any is registered. */
+    /**
+     * Applies the hint to the payments that it identifies, or schedules a read for when they are registered. Returns whether any is
+     * registered.
+     */
     private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
@@ -253,7 +261,7 @@ public final class EvidenceInbox {
         return !payments.isEmpty();
     }
 
-    /** Stores a dispute's report, and blocks or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
+    /** Stores a dispute report, and holds or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
     public boolean store(Origin origin, Dispute dispute) {
         boolean applied = new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
         if (dispute.providerPaymentIds().isEmpty()
@@ -292,7 +300,7 @@ public final class EvidenceInbox {
         ReportedRefund reported = event.refund();
         ReportedRefund reportToApply =
                 reported == null && refund == null ? lookupTriggerIfPaidOut(sql, origin, event.refundRef()) : reported;
-        InboxResult answer;
+        InboxResult result;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
             boolean ours = reportToApply != null
@@ -300,26 +308,26 @@ public final class EvidenceInbox {
                                     .row()
                                     .getCaller()
                             != null;
-            answer = ours ? new InboxResult.ExternalRefund(id) : new InboxResult.Unmatched(id);
+            result = ours ? new InboxResult.ExternalRefund(id) : new InboxResult.Unmatched(id);
         } else {
             ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-            answer = storeMatched(refund, origin, dedupKey, event);
+            result = storeMatched(refund, origin, dedupKey, event);
             if (reported == null) {
                 EvidenceApplier.applyReport(refund, outcome, event.response(), origin);
             } else if (!EvidenceApplier.repeatsResponseOfCurrentClaim(refund, outcome)) {
                 EvidenceApplier.applyReport(sql, refund, reported, origin, outcome);
             }
         }
-        // Apply what the webhook says about the payment, such as its refunded total. If the webhook only names a refund
-        // and we know that refund, skip this: the lookup of that refund will show what changed.
+        // Apply what the webhook says about the payment, such as its refunded total. If the webhook only identifies a
+        // refund and we know that refund, skip this: the lookup of that refund will show what changed.
         if (event.response().hint() != null && (reported != null || (refund == null && reportToApply == null))) {
             applyPaymentHint(sql, origin, event.response().hint());
         }
-        return answer;
+        return result;
     }
 
     /**
-     * Turns a webhook that gives only a refund's id into a report of unknown status, so that the refund is looked up. Returns null unless
+     * Turns a webhook that gives only a refund's ID into a report of unknown status, so that the refund is looked up. Returns null unless
      * that refund lowers a payment's balance in our records. For example, Adyen reports the reversal of a refund whose idempotency key our
      * database has lost.
      */
@@ -355,7 +363,7 @@ public final class EvidenceInbox {
         return new InboxResult.Matched(id, Jobs.request(row));
     }
 
-    /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund id; null if neither finds one. */
+    /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund ID; null if neither finds one. */
     static @Nullable LockedRefund lockMatchingRefund(
             DSLContext sql, Origin origin, ProviderEvent.RefundRef about, @Nullable ReportedRefund reported) {
         String key = about.providerKey();
@@ -369,7 +377,7 @@ public final class EvidenceInbox {
         return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
     }
 
-    /** A seller can write any key into the metadata of its own refunds, so a key proves nothing outside that seller's account. */
+    /** A seller can write any idempotency key into its own refunds' metadata, so a key proves nothing outside that seller's account. */
     private static boolean isOfAnotherSeller(LockedRefund ours, ReportedRefund reported) {
         List<String> ids = reported.providerPaymentIds();
         Payment.ProviderRef at = ours.payment.providerRef();
@@ -392,8 +400,8 @@ public final class EvidenceInbox {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
             // A refund at the provider may be recorded as paying our refund although we did not send it: for example,
-            // the caller's old system paid the same request. Its failure must not be taken for the failure of our own
-            // send.
+            // the caller's old system paid the same request. Its failure must not be mistaken for the failure of our
+            // own send.
             boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
             return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
         }

@@ -34,8 +34,8 @@ final class ListedRefunds {
     private ListedRefunds() {}
 
     /**
-     * Handles a list that does not explain the provider's refunded total. Starts polling the refunds that we have recorded as paid but the
-     * list lacks, and lowers the payment's balance by the part of the total that our records lack.
+     * Handles a list of refunds that does not add up to the provider's refunded total. Starts polling the refunds that we recorded as paid
+     * but that are missing from the list. Deducts the part of the total that is missing from our records.
      */
     static void handleIncompleteList(
             LockedPayment payment,
@@ -53,7 +53,7 @@ final class ListedRefunds {
         }
         if (total == null || payment.books().isUnexplainedAmountDecided(total.refunded())) {
             // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
-            // fetched would block the payment's unsent refunds for ever.
+            // fetched would block the payment's unsent refunds forever.
             return;
         }
         Money refunded = total.refunded();
@@ -75,8 +75,8 @@ final class ListedRefunds {
     }
 
     /**
-     * The listed refunds whose status differs from the confirmed status in our records, or that have none there. A failed refund that we
-     * never heard of is left out, unless it has the idempotency key of a refund that we have sent and whose outcome is still open.
+     * Returns the listed refunds that are new to us, or whose status differs from the confirmed status in our records. A failed refund that
+     * we do not know is skipped, unless it has the idempotency key of a refund that we have sent and that is still open.
      */
     static List<ProviderEvent> newOrChanged(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
         Set<String> openSendKeys = sql.select(REFUND_JOBS.PROVIDER_KEY)
@@ -99,8 +99,8 @@ final class ListedRefunds {
         return listed.stream()
                 .filter(event -> {
                     ReportedRefund reported = event.refund();
-                    // Some providers also list the requests that they rejected. A failure under the key of a send that
-                    // may have arrived is kept, because it may arrive before the send's response.
+                    // Some providers also list the requests that they declined. Keep a failure that has the key of one
+                    // of our open sends, because we may see it before that send's response.
                     if (reported == null) {
                         return true;
                     }
@@ -112,7 +112,7 @@ final class ListedRefunds {
                 .toList();
     }
 
-    /** Whether the entry is a succeeded refund of this payment that we did not send, as it has no idempotency key of ours. */
+    /** Whether the entry is a succeeded refund of this payment that we did not send, judging by the missing idempotency key. */
     static boolean isSucceededExternalRefund(ProviderEvent event, PaymentQuery payment) {
         ReportedRefund reported = event.refund();
         return reported != null
@@ -125,7 +125,7 @@ final class ListedRefunds {
      * Records the listed refund as confirmed by the provider. Does nothing if it has a confirmed status or a reported failure already, if
      * it is polled (as after an operator's decision), or if it pays one of our refunds.
      */
-    static void confirmUnlessDecidedOrDoubted(DSLContext sql, Origin origin, ProviderEvent event) {
+    static void confirmUnlessDecidedOrContradicted(DSLContext sql, Origin origin, ProviderEvent event) {
         ReportedRefund reported = Objects.requireNonNull(event.refund());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
         Outflow known = outflow.outflow();

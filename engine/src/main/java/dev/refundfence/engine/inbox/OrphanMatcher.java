@@ -30,13 +30,14 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our
- * idempotency key or by the provider's refund id. An orphan was never checked against the refund's request, so it cannot decide the
- * refund's outcome, and only causes a lookup at the provider. Thread-safe.
+ * Matches orphans to refunds that have become known since the orphans arrived. An <em>orphan</em> is a provider report that matched no
+ * refund on arrival. It is matched by idempotency key or by provider refund ID.
+ *
+ * <p>An orphan was never compared with the refund's request, so it cannot determine the refund's outcome. It only triggers a lookup.
  */
 public final class OrphanMatcher {
 
-    // An orphan that names an idempotency key is never matched by the provider's refund id.
+    // An orphan that has an idempotency key is never matched by the provider's refund ID.
     private static final Field<Long> MATCHING_JOB_ID = DSL.when(
                     PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull(),
                     jobIdWhere(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
@@ -59,9 +60,11 @@ public final class OrphanMatcher {
     }
 
     /**
-     * Matches orphans and returns how many. Orphans grow without limit where other systems refund through the same account. So each call
-     * examines the newest ones, which are the likeliest to match, and the next part of a scan that cycles through all of them, and matches
-     * at most {@code limit} from each of the two groups.
+     * Matches a limited number of orphans and returns how many were matched.
+     *
+     * <p>Orphans accumulate without limit if other systems refund through the same account. So each call examines two groups: the newest
+     * orphans, which are the most likely to match, and the next part of a scan that cycles through all orphans. It matches at most
+     * {@code limit} from each group.
      */
     public int matchNext(int limit) {
         List<Match> found = transactions.read(sql -> {
@@ -87,7 +90,7 @@ public final class OrphanMatcher {
                 List.of(PROVIDER_OBSERVATIONS.ID.desc()));
     }
 
-    /** Whether the orphan's payment has another seller than the refund's. A seller can copy any key into its own refunds. */
+    /** Whether the orphan's payment has a different seller than the refund's payment. A seller can copy any key into its own refunds. */
     private static Condition isOfAnotherSeller() {
         var theirs = PAYMENTS.as("theirs");
         return DSL.exists(DSL.selectOne()
@@ -128,7 +131,7 @@ public final class OrphanMatcher {
         }
     }
 
-    /** No worker polls a closed refund, so have the provider's refund that the orphan names looked up: it may have paid {@code refund}. */
+    /** Schedules a lookup of the provider refund in the orphan, which may have paid {@code refund}. No worker polls a finished refund. */
     private static void scheduleOutflowLookup(LockedRefund refund, Observation orphan) {
         String id = orphan.providerRefundId();
         if (id == null) {
@@ -144,9 +147,9 @@ public final class OrphanMatcher {
     }
 
     /**
-     * The amount of a refund of this payment that the provider has reported under this idempotency key, before we stored any request with
-     * that key; null if there is none, or if it has failed. This happens if the database has lost the request, or if an earlier installation
-     * has sent it.
+     * Returns the amount of a refund that the provider reported under this idempotency key before we stored any request with that key. This
+     * happens if the database lost the request, or if an earlier installation sent it. Returns null if the payment has no such refund, or
+     * if that refund failed.
      */
     public static @Nullable Long findUnmatchedRefundMinor(DSLContext sql, PaymentsRecord payment, ProviderKey key) {
         // Such a refund counts as external money, so an ordinary payment needs no query.
@@ -182,7 +185,7 @@ public final class OrphanMatcher {
                 PROVIDER_OBSERVATIONS.JOB_ID.isNull());
     }
 
-    /** Matches the orphans with this refund id to {@code refund}. */
+    /** Matches the orphans with this refund ID to {@code refund}. */
     static void matchByProviderRefundId(LockedRefund refund, String providerRefundId) {
         RefundJobsRecord row = refund.row();
         matchAll(

@@ -48,10 +48,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims the lookups of outflows, and stores their results. An outflow is any money that left a payment, such as a refund or a chargeback
- * (docs/explanation/outflows.md). A lookup asks the provider about one outflow, and a <em>read</em> fetches all refunds and disputes of a
- * payment. A claim is one worker's right to do a lookup, guarded by a fencing token. If that worker dies or gets a {@link
- * CommitUnknownException}, the lookup is due again when the lease ends. Thread-safe, also across processes.
+ * Claims the lookups that verify outflows at the provider, and stores their results (docs/explanation/outflows.md).
+ *
+ * <p>A claim gives one worker the right to do a lookup, and is guarded by a fencing token. If that worker crashes or gets a
+ * {@link CommitUnknownException}, the lookup becomes due again when the lease expires.
  */
 public final class OutflowLookups {
 
@@ -60,7 +60,7 @@ public final class OutflowLookups {
     private final Transactions transactions;
     private final Duration lease;
 
-    /** {@code lease}: the least time, by the database's clock, for which a claim keeps other workers from the same lookup. */
+    /** {@code lease} is the minimum time, by the database's clock, for which a claim keeps other workers from doing the same lookup. */
     public OutflowLookups(Transactions transactions, Duration lease) {
         this.transactions = transactions;
         this.lease = lease;
@@ -76,7 +76,7 @@ public final class OutflowLookups {
      * @param attempt the fencing token
      * @param origin marks the result as the latest proof, which overrides older reports; use it only while no newer claim exists
      * @param payment the payment that the money left; null while it is not known or not registered
-     * @param send the provider request of our own refund whose payout this outflow is; null if there is none, or no {@code payment}
+     * @param send our request to the provider that this outflow paid; null if there is none, or if {@code payment} is null
      */
     public record Claim(
             Outflow outflow,
@@ -118,8 +118,8 @@ public final class OutflowLookups {
     }
 
     /**
-     * Stores the refund that a lookup has found. If a newer claim exists, the result still counts as a proof, but not as the latest,
-     * unless it repeats a failure that was proven before the claim.
+     * Stores the refund that a lookup has found. If a newer claim exists, the result still counts as a proof, but not as the latest one. It
+     * is then ignored if it only repeats a failure that was known before the claim.
      *
      * @param shown must have a {@link ProviderEvent#refund}
      */
@@ -133,8 +133,8 @@ public final class OutflowLookups {
             }
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             boolean newest = outflow.row().getAttempt() == claim.attempt();
-            // An overtaken lookup that only repeats the failure known at its claim must not reverse money that the
-            // provider has paid since.
+            // A stale lookup that only repeats the failure known at its claim must not reverse money that the provider
+            // has paid since.
             if (!newest
                     && reported.status() == Status.FAILED
                     && claim.outflow().status().proven() == Status.FAILED) {
@@ -188,9 +188,8 @@ public final class OutflowLookups {
     }
 
     /**
-     * Requests a read of the payment if the lookup has seen a refunded total that differs from our records, or a change of a refund that
-     * we did not send. For example, one refund of 30.00 fails and somebody makes another: the total stays the same, and only a read shows
-     * both.
+     * Requests a read of the payment if the lookup has seen a refunded total that differs from our records, or a change to an external
+     * refund. For example, one refund of 30.00 fails and somebody makes another: the total stays the same, and only a read shows both.
      */
     private static void requestReadIfMoneyMayBeHidden(
             LockedPayment payment, long outflowId, boolean externalRefundChanged, @Nullable PaymentHint seen) {
@@ -212,7 +211,10 @@ public final class OutflowLookups {
         }
     }
 
-    /** Whether an unanswered send of this succeeded refund may still arrive, at a provider that can pay a failed refund after all. */
+    /**
+     * Whether a send of this succeeded refund got no response and may still arrive, at a provider that can pay a refund after it has
+     * failed.
+     */
     private static boolean lateSendMayStillPay(LockedRefund refund, ProviderContract contract) {
         return !contract.isFailureFinal()
                 && refund.state() == RefundState.SUCCEEDED
@@ -222,7 +224,9 @@ public final class OutflowLookups {
                         .isPresent();
     }
 
-    /** Ends the lookup of an outflow that cannot be fetched by itself, using the refunds and disputes fetched for its whole payment. */
+    /**
+     * Finishes the lookup of an outflow that cannot be fetched individually, using the refunds and disputes fetched for its whole payment.
+     */
     public void endWithPaymentRead(
             Claim claim, PaymentRead.Described shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
         ProviderContract contract = claim.contract();
@@ -252,8 +256,8 @@ public final class OutflowLookups {
     }
 
     /**
-     * Whether the read lists the refund or dispute behind this unexplained outflow. For example, a send is rejected as "already refunded"; a
-     * read that lists no refund and no dispute does not explain that.
+     * Whether the read lists the refund or dispute behind this unexplained outflow. For example, if a send is declined as "already
+     * refunded", a read that lists no refund and no dispute does not explain the decline.
      */
     private static boolean listsCauseOfUnexplainedOutflow(
             List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
@@ -271,18 +275,21 @@ public final class OutflowLookups {
                         || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
     }
 
-    /** Ends a lookup whose id is probably no refund: Stripe, for example, also lists the uncaptured rest of a payment as a refund. */
+    /**
+     * Finishes a lookup that found something other than a refund. For example, Stripe lists the uncaptured remainder of a payment as a
+     * refund.
+     */
     public void storeNotARefund(Claim claim, boolean ofAnotherPayment) {
         storeIfNewestClaim(
                 claim, null, locked -> locked.outflow().status().afterNotARefund(ofAnotherPayment, locked.now()));
     }
 
-    /** Ends a lookup that has not shown the outflow. Only {@code NotFound} is evidence that the outflow does not exist. */
+    /** Finishes a lookup that did not return the outflow. Only {@code NotFound} is evidence that the outflow does not exist. */
     public void storeUnsuccessfulLookup(Claim claim, ProviderOutcome outcome) {
         ProviderContract contract = claim.contract();
         storeIfNewestClaim(claim, outcome, locked -> {
             Outflow outflow = locked.outflow();
-            // Compare the ids, because a lookup by our idempotency key may have found another refund than this
+            // Compare the IDs, because a lookup by our idempotency key may have found a different refund than this
             // outflow.
             if (outcome instanceof ProviderOutcome.Failed failed
                     && outflow.reference().equals(failed.providerRefundId())) {
@@ -291,7 +298,7 @@ public final class OutflowLookups {
             return outcome instanceof ProviderOutcome.NotFound
                     ? outflow.status()
                             .afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now())
-                    : outflow.status().afterUnansweredLookup(contract, locked.now());
+                    : outflow.status().afterInconclusiveLookup(contract, locked.now());
         });
     }
 
@@ -311,7 +318,7 @@ public final class OutflowLookups {
                 Transactions.afterCommit(
                         sql,
                         () -> LOG.warn(
-                                "report_unconfirmed: {} did not say which payment outflow {} belongs to; it stays among the orphans",
+                                "report_unconfirmed: {} did not report which payment a refund or chargeback belongs to (outflow {}). It stays listed as an unmatched provider event",
                                 outflow.row().getProvider(),
                                 outflow.row().getId()));
             }
@@ -328,8 +335,8 @@ public final class OutflowLookups {
     }
 
     /**
-     * Sets the status and schedules the next lookup, unless the provider offers none or we have given up asking. {@code outcomeIfNotShown}
-     * is the result of a lookup that did not find the outflow; null after any other.
+     * Sets the status and schedules the next lookup, unless the provider does not support lookups or we have stopped polling.
+     * {@code outcomeIfNotShown} is the result of a lookup that did not find the outflow; null after any other.
      */
     private static void setStatusAndNextLookup(
             LockedOutflow outflow,
@@ -344,8 +351,8 @@ public final class OutflowLookups {
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless =
                 contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
-        // An overdue outflow that has no payment never goes to operators, so its lookups end only once the provider
-        // has answered.
+        // An overdue outflow that has no payment never goes to operators, so its lookups stop only after the provider
+        // has responded.
         boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookup()
                 && !unanswered

@@ -38,15 +38,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides where each event of an authentic webhook goes. <b>An event about a refund or a dispute is either applied to a registered payment,
- * or listed for operators as an orphan.</b> Thread-safe.
+ * Routes each event of an authenticated webhook. <b>An event about a refund or a dispute is never dropped: it is either applied to a
+ * registered payment, or listed for operators as an orphan.</b>
  */
 public final class WebhookInbox {
 
     /** The status of an orphan from an account, a mode or a seller that we do not serve. It is stored under that account's name. */
     public static final String OTHER_ACCOUNT = "other_account";
 
-    /** The status of an orphan that names a payment which is not registered. It leaves the list when that payment is registered. */
+    /** The status of an orphan whose payment is not registered. The orphan leaves the list when that payment is registered. */
     public static final String UNKNOWN_PAYMENT = "unknown_payment";
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookInbox.class);
@@ -59,8 +59,8 @@ public final class WebhookInbox {
         this.evidence = new EvidenceInbox(transactions);
     }
 
-    /** A webhook as one provider's reader has authenticated and parsed it, with that provider's own secrets. */
-    public record Reading(Origin origin, WebhookMessage message) {
+    /** A webhook as one provider's adapter has authenticated and parsed it, using that provider's own secrets. */
+    public record ParsedWebhook(Origin origin, WebhookMessage message) {
 
         private List<WebhookMessage> events() {
             return message instanceof Batch batch ? batch.messages() : List.of(message);
@@ -68,24 +68,24 @@ public final class WebhookInbox {
     }
 
     /**
-     * Stores a webhook's events in their order. Idempotent. One webhook may serve several accounts, so each event goes to the provider that
-     * reads it as its own. A provider never gets an event that its own reader has rejected.
+     * Stores a webhook's events in order. Idempotent. One webhook endpoint may serve several accounts, so each event goes to the configured
+     * provider that recognizes the event as its own. A provider never receives an event that its own adapter rejected.
      *
-     * @param addressed the reading of the provider to whose address the webhook was sent. If it is rejected, nothing is stored
-     * @param others the readings of the other providers of the same type
+     * @param addressed the webhook as parsed by the provider whose URL received it. If that provider rejected it, nothing is stored
+     * @param others the webhook as parsed by each of the other providers of the same type
      */
-    public void store(Reading addressed, List<Reading> others) {
+    public void store(ParsedWebhook addressed, List<ParsedWebhook> others) {
         if (addressed.message() instanceof Rejected) {
             return;
         }
         int count = addressed.events().size();
-        List<Reading> readings = Stream.concat(Stream.of(addressed), others.stream())
+        List<ParsedWebhook> readings = Stream.concat(Stream.of(addressed), others.stream())
                 .filter(reading -> !(reading.message() instanceof Rejected)
                         && reading.events().size() == count)
                 .toList();
         for (int i = 0; i < count; i++) {
             int index = i;
-            Reading owner = chooseOwner(readings.stream()
+            ParsedWebhook owner = chooseOwner(readings.stream()
                     .map(reading ->
                             resolveSeller(reading.origin(), reading.events().get(index)))
                     .toList());
@@ -93,9 +93,12 @@ public final class WebhookInbox {
         }
     }
 
-    /** Some events name no account, such as Mollie's. Several providers may then read one as their own, and its payment decides. */
-    private Reading chooseOwner(List<Reading> readings) {
-        List<Reading> own = readings.stream()
+    /**
+     * Chooses the provider that an event belongs to. Some events, such as Mollie's, identify no account, so several providers may recognize
+     * them. The provider at which the payment is registered is then chosen.
+     */
+    private ParsedWebhook chooseOwner(List<ParsedWebhook> readings) {
+        List<ParsedWebhook> own = readings.stream()
                 .filter(reading ->
                         !(reading.message() instanceof OfOtherAccount || reading.message() instanceof Ignored))
                 .toList();
@@ -109,16 +112,16 @@ public final class WebhookInbox {
     }
 
     /** A seller can write anything into its own refunds, so its event counts only for a payment that is registered with that seller. */
-    private Reading resolveSeller(Origin origin, WebhookMessage message) {
+    private ParsedWebhook resolveSeller(Origin origin, WebhookMessage message) {
         if (!(message instanceof OfSeller(String seller, List<String> paymentIds, WebhookMessage inner))) {
-            return new Reading(origin, message);
+            return new ParsedWebhook(origin, message);
         }
         boolean isOurs =
                 (paymentIds.isEmpty() && inner instanceof Authentic(ProviderEvent event) && event.isChangeNotice())
                         ? isRefundOfSeller(
                                 origin, Objects.requireNonNull(event.refundRef().providerRefundId()), seller)
                         : isRegistered(origin, paymentIds, PAYMENTS.SELLER.eq(seller));
-        return new Reading(origin, isOurs ? inner : inner.ofOtherAccount(seller));
+        return new ParsedWebhook(origin, isOurs ? inner : inner.ofOtherAccount(seller));
     }
 
     private void apply(Origin origin, WebhookMessage message) {
@@ -148,13 +151,19 @@ public final class WebhookInbox {
             case CaptureChanged changed -> evidence.wakeRefundsAwaitingCapture(origin, changed.providerPaymentIds());
             case Ignored ignored
             when ignored.warning() != null ->
-                LOG.warn("A webhook for {} was ignored, and may have mattered: {}", provider, ignored.warning());
+                LOG.warn(
+                        "A webhook for {} was ignored, but may be relevant to a refund: {}",
+                        provider,
+                        ignored.warning());
             case Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
             default -> throw new IllegalArgumentException("expected a single event, got " + message.getClass());
         }
     }
 
-    /** Shows the event to operators. The orphan changes no payment and stops no send. Captures and declined payments are left out. */
+    /**
+     * Lists the event for operators as an orphan, which changes no payment and stops no send. Captures and declined payments are not
+     * listed.
+     */
     private void listAsOrphan(Origin origin, String status, WebhookMessage message) {
         String payment = paymentIds(message).stream().findFirst().orElse("");
         Json facts = Json.EMPTY.withUnlessEmpty("payment", payment);
@@ -186,21 +195,21 @@ public final class WebhookInbox {
         };
         if (orphan != null && evidence.store(origin, orphan) instanceof InboxResult.Unmatched stored) {
             LOG.warn(
-                    "{} sent an event that fits no registered payment ({}): orphan {}",
+                    "{} sent an event that matches no registered payment ({}). It is stored as unmatched provider event {}",
                     origin.provider(),
                     status,
                     stored.observationId());
         }
     }
 
-    /** For an event without an id of its own. Its content tells a repeat from a new event. */
+    /** Builds an orphan for an event that has no ID. A hash of its content distinguishes a duplicate from a new event. */
     private static ProviderEvent orphan(String status, String name, @Nullable Money amount, Json facts) {
         String payload =
                 facts.withUnlessEmpty("amount", Objects.toString(amount, "")).toJson();
         return orphan(Sha256.hex(payload), status, name, amount, payload);
     }
 
-    /** {@code name} is the id by which operators find the event in the provider's dashboard. */
+    /** {@code name} is the ID by which operators find the event in the provider's dashboard. */
     private static ProviderEvent orphan(
             String id, String status, @Nullable String name, @Nullable Money amount, String payload) {
         return new ProviderEvent(
@@ -237,28 +246,31 @@ public final class WebhookInbox {
                 PAYMENTS.SELLER.eq(seller)));
     }
 
-    private static void log(String provider, ProviderEvent event, InboxResult answer) {
-        switch (answer) {
-            // This is normal: a webhook with only the provider's refund id often arrives before the response to our
+    private static void log(String provider, ProviderEvent event, InboxResult result) {
+        switch (result) {
+            // This is normal: a webhook with only the provider's refund ID often arrives before the response to our
             // refund
-            // request tells us that id.
+            // request tells us that ID.
             case InboxResult.Unmatched stored
             when event.isChangeNotice() ->
-                LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
+                LOG.info(
+                        "{} sent a webhook about a refund that is not known yet (observation {})",
+                        provider,
+                        stored.observationId());
             case InboxResult.Unmatched stored
             when event.isUnreadable() ->
                 LOG.warn(
-                        "{} sent an event that we do not understand. It is stored whole as orphan {}."
-                                + " If the webhook sends thin or simple payloads, choose full ones",
+                        "{} sent an event that could not be parsed. It is stored in full as unmatched provider event {}."
+                                + " If the webhook is set to send thin or simple payloads, switch it to full payloads",
                         provider,
                         stored.observationId());
             case InboxResult.Unmatched stored ->
                 LOG.warn(
-                        "{} reported a refund that matches none of ours: observation {}",
+                        "{} reported a refund that matches none of our refunds (observation {})",
                         provider,
                         stored.observationId());
             case InboxResult.ExternalRefund stored ->
-                LOG.info("{} reported a refund made elsewhere: observation {}", provider, stored.observationId());
+                LOG.info("{} reported an external refund (observation {})", provider, stored.observationId());
             case InboxResult.Matched stored ->
                 LOG.info("{} sent a webhook about {}", provider, stored.refund().key());
             case InboxResult.Duplicate again -> LOG.info("A webhook from {} was a duplicate", provider);

@@ -27,9 +27,12 @@ import java.util.function.Consumer;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. Thread-safe. */
+/** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. */
 public final class Cancellations {
-    /** The audit log's name for whoever cancels a workflow. Temporal does not tell a workflow who that was. */
+    /**
+     * The name that the audit log shows when a workflow is cancelled in Temporal. Temporal does not pass the user's identity to the
+     * workflow.
+     */
     public static final String TEMPORAL_USER = "Temporal user";
 
     private static final Duration RETRY_AFTER_WHILE_IN_REVIEW = Duration.ofSeconds(30);
@@ -40,8 +43,8 @@ public final class Cancellations {
     }
 
     /**
-     * Cancels a refund if {@link CancelRule#canCancel} allows it. For an unknown key it leaves a tombstone ({@link OperationKeys}).
-     * Idempotent, also after a {@link CommitUnknownException}.
+     * Cancels a refund if {@link CancelRule#canCancel} allows it. If the key is unknown, leaves a tombstone ({@link OperationKeys}), so
+     * that a late request is never paid. Idempotent, also after a {@link CommitUnknownException}.
      */
     public CancellationResult cancel(RefundKey key) {
         return cancelOrLeaveTombstone(key, "caller " + key.caller().value(), sql -> {});
@@ -68,7 +71,7 @@ public final class Cancellations {
 
     /**
      * Dismisses a {@linkplain RejectedRequests rejected request}: leaves a tombstone and an entry in the audit log. It never cancels a
-     * refund, because the operator has seen none.
+     * refund, because the operator was looking at a rejected request.
      *
      * @return false, with nothing changed, if the request is not listed, for example because a retry has just been accepted
      */
@@ -95,8 +98,8 @@ public final class Cancellations {
     }
 
     /**
-     * Like {@link #cancel(RefundKey)}, for an operator, and with an entry in the audit log. An unknown key is probably mistyped, and gets no
-     * tombstone.
+     * Like {@link #cancel(RefundKey)}, for an operator, and with an entry in the audit log. An unknown key is probably mistyped, and gets
+     * no tombstone.
      */
     public CancellationResult cancelAsOperator(RefundKey key, String operator) {
         return cancelAndAudit(key, operator, refund -> {});
@@ -124,10 +127,11 @@ public final class Cancellations {
     }
 
     /**
-     * Records that a refund which has failed or come back is no longer owed, for example because the customer has taken a voucher. It leaves
-     * the inbox, and operators cannot pay it by a manual payout. Its state stays. Does nothing for any other refund. Idempotent.
+     * Records that a failed or returned refund is no longer owed, for example because the customer accepted a voucher. The refund keeps its
+     * state, but it leaves the inbox and can no longer be paid by a manual payout. Does nothing for a refund in any other state.
+     * Idempotent.
      *
-     * @return false if the refund may have been paid since its failure; nothing is changed then
+     * @return false, with nothing changed, if the refund may have been paid since it failed
      */
     public boolean waiveIfUnpaid(RefundKey key) {
         return transactions.write(sql -> {
@@ -148,13 +152,13 @@ public final class Cancellations {
     private static TransactionResult<CancellationResult> cancel(
             LockedRefund refund, String actor, @Nullable String code) {
         if (!CancelRule.canCancel(refund)) {
-            return TransactionResult.rollBack(answerWhenNotCancellable(refund));
+            return TransactionResult.rollBack(resultWhenNotCancellable(refund));
         }
         CancelRule.cancel(refund, actor, code);
         return TransactionResult.commit(new Cancelled(refund.status()));
     }
 
-    private static CancellationResult answerWhenNotCancellable(LockedRefund refund) {
+    private static CancellationResult resultWhenNotCancellable(LockedRefund refund) {
         RefundStatus status = refund.status();
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);

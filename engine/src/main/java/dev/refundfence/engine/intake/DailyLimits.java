@@ -18,15 +18,15 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a stolen secret. A
- * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval,
- * if it needs one.
+ * How much a caller may refund per day (UTC, by the database's clock), across all instances. This limits the damage from a stolen secret. A
+ * refund counts on the day it is accepted, whatever its outcome. An operator's refund that needs an approval counts on the day it is
+ * approved.
  *
- * <p>Bulk refunds, such as a batch's lines, leave the last tenth of the limit to single refunds. For example, with a limit of 50,000.00, a
- * batch pauses when the day's total reaches 45,000.00, and a customer who then returns a jacket is still refunded.
+ * <p>Bulk refunds, such as the lines of a batch, cannot use the last 10% of the limit. For example, with a limit of 50,000.00, a batch
+ * pauses when the day's total reaches 45,000.00, so a customer who then returns a jacket is still refunded.
  *
- * @param byCaller each caller's limits in minor units, by upper-case currency. A caller that has none is unlimited; the others may refund
- *     only in their listed currencies
+ * @param byCaller each caller's limits in minor units, by upper-case currency. A caller without limits is unlimited. A caller with limits
+ *     can refund only in the listed currencies
  */
 public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
 
@@ -35,15 +35,16 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
     }
 
     /**
-     * Adds the refund to its caller's total for today, and locks that row; take no further lock afterwards. Returns null if the total is
-     * within the limit, or else a rejection, after which the transaction must be rolled back.
+     * Adds the refund to its caller's total for today, and locks that row. Do not take any further lock afterward.
+     *
+     * @return null if the total is within the limit. Otherwise a rejection, and the transaction must be rolled back
      */
     public IntakeResult.@Nullable Rejected tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
         return rejectIfOverLimit(
                 request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
     }
 
-    /** The minor units that the caller's bulk refunds may still take today, by currency; empty if it has no limit. Locks nothing. */
+    /** Returns how much the caller can still refund in bulk today, in minor units by currency. Empty if it has no limit. Takes no locks. */
     public Map<String, Long> leftForBulkToday(DSLContext sql, String caller) {
         Map<String, Long> left = new HashMap<>(byCaller.getOrDefault(caller, Map.of()));
         left.replaceAll(
@@ -51,8 +52,8 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         return left;
     }
 
-    /** Rejects a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
-    IntakeResult.@Nullable Rejected rejectIfAloneOverLimit(ValidRefundRequest request) {
+    /** Returns a rejection if this one refund exceeds the daily limit, or null otherwise. Does not add the refund to the total. */
+    IntakeResult.@Nullable Rejected rejectIfAmountExceedsLimit(ValidRefundRequest request) {
         return rejectIfOverLimit(request, () -> request.amount().minor());
     }
 
@@ -65,18 +66,18 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         }
         Money amount = request.amount();
         Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
-        // A bulk refund that alone exceeds the limit for bulk refunds counts as a single one, or it would wait for
-        // ever.
+        // A bulk refund that is larger than the whole bulk limit is treated as a single refund. Otherwise it would wait
+        // forever.
         boolean isBulk = request.extras().bulk() && amount.minor() <= limitForBulk(limit.minor());
-        long most = isBulk ? limitForBulk(limit.minor()) : limit.minor();
-        return amount.minor() <= most && totalWithThisRefund.getAsLong() <= most
+        long allowedMinor = isBulk ? limitForBulk(limit.minor()) : limit.minor();
+        return amount.minor() <= allowedMinor && totalWithThisRefund.getAsLong() <= allowedMinor
                 ? null
                 : new IntakeResult.Rejected(
                         RejectionCode.DAILY_LIMIT_EXCEEDED,
-                        "amount_minor: this would take " + caller + " over its " + limit + " a day (refunds.callers."
+                        "amount_minor: this refund would exceed the daily limit of " + limit + " (refunds.callers."
                                 + caller + ".limits." + amount.currency() + ")"
-                                + (isBulk ? ", or into the last tenth, which bulk refunds may not use" : "")
-                                + "; ask again with the same key after 00:00 UTC, or when the limit is raised");
+                                + (isBulk ? ", of which bulk refunds can use only 90%" : "")
+                                + ". Retry with the same key after 00:00 UTC, or after the limit is raised");
     }
 
     private static long limitForBulk(long limit) {

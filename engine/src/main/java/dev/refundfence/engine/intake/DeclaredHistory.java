@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refunds that another system made before a payment was registered, as the caller declares them and as the provider shows them.
+ * The refunds that another system made before a payment was registered, as the caller declares them and as the provider lists them.
  *
- * @param read the provider's answer about the payment; null if the provider cannot be asked
- * @param listed the refunds that the provider has listed with that answer
- * @param requestKey the key of the refund request that carries this history; null for a registration
+ * @param read the provider's response about the payment; null if the provider cannot be queried
+ * @param listed the refunds that the provider listed in that response
+ * @param requestKey the key of the refund request that included these earlier refunds; null if they came with a plain registration
  */
 public record DeclaredHistory(
         List<EarlierRefund> declared,

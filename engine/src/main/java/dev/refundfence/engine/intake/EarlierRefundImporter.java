@@ -48,30 +48,30 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imports the refunds that another system made, as a caller declares them when it registers a payment (docs/explanation/outflows.md,
- * History). Each is stored as an outflow, which lowers the payment's balance. One that was paid in another way is stored as
- * a transfer, so it is never compared with what the provider shows. What else happens depends on its operation key:
+ * Imports the earlier refunds that a caller declares when it registers a payment (docs/explanation/outflows.md). Each one is stored as an
+ * outflow, which lowers the refundable balance. A refund with {@code paid_another_way} is stored as a manual payout, and is never compared
+ * with the provider's list. The rest depends on the entry's operation key:
  *
  * <ul>
- *   <li>With a new key it is stored as a succeeded refund, so that a request under this key is a repeat.
- *   <li>With the key of a refund that was asked for here, both systems have got that request. The outflow is recorded as paying our
- *       refund, which is then not sent. If it was sent already, operators are asked about the double payment.
- *   <li>Without a key, the shop's later requests have seen it if nobody has asked for a refund of the payment yet. Otherwise it may have
- *       paid such a request, and is external money like any refund that we did not send.
+ *   <li>With a new key, the entry is stored as a succeeded refund, so a later request under that key is treated as a retry.
+ *   <li>With the key of one of our refunds, both systems received the same request. The outflow is recorded as paying our refund, which is
+ *       then not sent. If we have already sent it, operators get a case for the double payment.
+ *   <li>Without a key, the entry counts as seen by the shop's later requests, provided that no refund of the payment has been requested
+ *       yet. Otherwise it may have paid such a request, and is treated like any other external refund.
  * </ul>
  *
- * <p>An import never removes a recorded outflow. After a {@link RejectedException} the transaction must be rolled back.
+ * <p>An import never removes a recorded outflow. After a {@link RejectedException}, the transaction must be rolled back.
  */
 final class EarlierRefundImporter {
 
     /** How far in the future {@code refunded_at} may be, because a caller may give its local time as UTC. */
     private static final Duration MAX_FUTURE_OFFSET = Duration.ofDays(1);
 
-    /** A {@code refunded_at} of this age is not today's in any time zone, even if it names only a day. */
-    private static final Duration SURELY_BEFORE_TODAY = Duration.ofDays(2);
+    /** A {@code refunded_at} this old is before today in every time zone, even if it is only a date. */
+    private static final Duration DEFINITELY_BEFORE_TODAY = Duration.ofDays(2);
 
     private static final String OR_PAID_ANOTHER_WAY =
-            "; if the customer got it without the provider, such as by bank transfer, set paid_another_way";
+            ". If it was paid outside the provider, such as by bank transfer, set paid_another_way";
 
     private final LockedPayment payment;
     private final DeclaredHistory history;
@@ -117,7 +117,8 @@ final class EarlierRefundImporter {
         PaymentBooks books = payment.allBooks();
         Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
-            // Operators' transfer for no refund may have paid a request here. Before any request, it is history.
+            // A manual payout that is not linked to a refund may have paid one of our requests. It counts as an earlier
+            // refund only if there are no requests yet.
             boolean isTransfer = outflow.kind() == OutflowKind.TRANSFER
                     && (isDeclared(outflow)
                             || (outflow.isConfirmed()
@@ -160,7 +161,7 @@ final class EarlierRefundImporter {
                         false));
     }
 
-    /** The operation key of the listed refund; null unless we sent it. Found by idempotency key, as we may not know its refund id yet. */
+    /** The operation key of the listed refund; null unless we sent it. Found by idempotency key, as we may not know its refund ID yet. */
     private @Nullable String operationKeyIfSentByUs(ProviderEvent entry) {
         return entry.refundRef().providerKey() == null
                 ? null
@@ -174,7 +175,7 @@ final class EarlierRefundImporter {
     }
 
     private boolean importAll() {
-        long givenBackBefore = givenBackMinor();
+        long paidOutBefore = paidOutMinor();
         Map<Integer, KnownRefund> matches = HistoryMatching.match(
                 history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
         boolean changed = false;
@@ -185,17 +186,19 @@ final class EarlierRefundImporter {
                 changed |= importOneRefund(field, refund, matches.get(i));
             }
         }
-        long givenBack = givenBackMinor();
-        if (givenBack > givenBackBefore && givenBack > payment.row().getCapturedMinor()) {
-            throw invalid("earlier_refunds: with them " + money(givenBack) + " would be refunded of "
-                    + money(payment.row().getCapturedMinor()) + "; check their amounts, or raise captured_minor");
+        long paidOut = paidOutMinor();
+        if (paidOut > paidOutBefore && paidOut > payment.row().getCapturedMinor()) {
+            throw invalid("earlier_refunds: in total " + money(paidOut)
+                    + " would be refunded, but the captured amount is only "
+                    + money(payment.row().getCapturedMinor()) + ". Check the amounts, or raise captured_minor");
         }
         return changed;
     }
 
     /**
-     * For example, 80.00 were loaded at Adyen as a refund without an id, and the next export marks them as a transfer. Under the same key
-     * they count once. Without one they may be two payouts, so the entry is rejected.
+     * Whether the entry was already declared with the opposite {@code paid_another_way}. For example, 80.00 was imported as an Adyen refund
+     * without an ID, and the next export marks it as a bank transfer. With the same operation key, the two entries count once. Without a
+     * key they may be two payouts, so the entry is rejected.
      */
     private boolean isStoredAsTheOtherKind(String field, EarlierRefund refund, Collection<KnownRefund> matched) {
         Set<String> declaredBefore = payment.allBooks().outflows().stream()
@@ -214,14 +217,14 @@ final class EarlierRefundImporter {
         }
         if (candidates.stream().anyMatch(other -> key == null || other.operationKey() == null)) {
             throw invalid(field
-                    + ".paid_another_way: this amount was declared before with the other value, and counts already;"
-                    + " keep that value, or list both entries if the customer got both");
+                    + ".paid_another_way: a refund of this amount was declared before with the opposite value, and is already deducted."
+                    + " Use the earlier value, or list both entries if the customer received both");
         }
         return false;
     }
 
-    /** The sum of the confirmed refunds and the declared transfers. */
-    private long givenBackMinor() {
+    /** The sum of the confirmed refunds and the declared manual payouts. */
+    private long paidOutMinor() {
         PaymentBooks books = payment.allBooks();
         long declaredTransfersMinor = books.outflows().stream()
                 .filter(outflow ->
@@ -232,9 +235,10 @@ final class EarlierRefundImporter {
     }
 
     /**
-     * Whether the entry may be a request to us that nobody has paid. For example, a shop stores its row for a return of 30.00, and then
-     * sends all rows of the order as the history. Adyen cannot be asked, so the key would answer "succeeded" and never be sent. A paid
-     * refund has the provider's id, or is older than any request for it here.
+     * Whether the entry may be a request that we are supposed to pay, and not a refund that was already paid. For example, a shop stores a
+     * row for a return of 30.00, and then declares all rows of the order as earlier refunds. Adyen cannot be queried, so we would report
+     * that key as "succeeded" and never send it. A refund that was really paid has a provider refund ID, or is older than any request that
+     * we have for it.
      */
     private boolean mayBeUnpaidRequest(
             EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
@@ -245,20 +249,22 @@ final class EarlierRefundImporter {
                 || (match != null && match.operationKey() != null)) {
             return false;
         }
-        // For the request's own key, an equal refund at the provider proves nothing: it may be last year's.
+        // For the request's own key, a refund of the same amount at the provider proves nothing. It could be from last
+        // year.
         if (new OperationKey(key).equals(history.requestKey())) {
             return true;
         }
         boolean isShownByProvider = match != null && match.hasProviderId();
         Instant requestedAt = requested == null ? payment.lockedAt : requested.getCreatedAt();
         return !isShownByProvider
-                && (refund.refundedAt() == null || refund.refundedAt().isAfter(requestedAt.minus(SURELY_BEFORE_TODAY)));
+                && (refund.refundedAt() == null
+                        || refund.refundedAt().isAfter(requestedAt.minus(DEFINITELY_BEFORE_TODAY)));
     }
 
     /**
-     * Whether the match rests only on amount and date, while the matched refund may have paid an open or unpaid request. For example, a
+     * Whether the match is based only on amount and date, and the matched refund may have paid an open or unpaid request. For example, a
      * request for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. The caller then declares 30.00 of the day
-     * before, without an id. Treating the two as one refund would send the request, and treating them as two may count one refund twice.
+     * before, without an ID. Treating the two as one refund would send the request, and treating them as two may count one refund twice.
      */
     private boolean isAmbiguousMatch(EarlierRefund refund, KnownRefund match) {
         PaymentBooks books = payment.allBooks();
@@ -267,7 +273,10 @@ final class EarlierRefundImporter {
                 && books.refunds().stream().anyMatch(requested -> requested.state() != RefundState.SUCCEEDED);
     }
 
-    /** Returns whether our records have changed. {@code match} is the same refund in our records or the provider's list, or null. */
+    /**
+     * Imports one entry and returns whether our records changed. {@code match} is the same refund in our records or the provider's list, or
+     * null.
+     */
     private boolean importOneRefund(String field, EarlierRefund refund, @Nullable KnownRefund match) {
         String key = refund.operationKey();
         RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
@@ -283,7 +292,9 @@ final class EarlierRefundImporter {
         OutflowKind kind = refund.wasPaidAnotherWay() ? OutflowKind.TRANSFER : OutflowKind.REFUND;
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, kind, reference);
         if (isOfAnotherPayment(outflow.row())) {
-            throw invalid(field + ".provider_refund_id: it is a refund of another payment; check both ids");
+            throw invalid(
+                    field
+                            + ".provider_refund_id: this ID belongs to a refund of another payment. Check the refund ID and the payment ID");
         }
         OutflowStatus status = outflow.outflow().status();
         if (listedByRefundId.containsKey(reference)) {
@@ -291,13 +302,18 @@ final class EarlierRefundImporter {
         } else if (status.proven() == null && !status.overruled()) {
             outflow.applyReport(succeededReport(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
             if (kind == OutflowKind.TRANSFER) {
-                // No provider has proven a transfer, so none contradicts operators who dismiss it.
+                // No provider can confirm a manual payout, so store no proof. Operators can then dismiss it without
+                // contradicting one.
                 outflow.setStatus(new OutflowStatus(OutflowState.CONFIRMED, null, false, null));
             }
         }
         if (!outflow.outflow().isConfirmed() || outflow.row().getCaller() == null) {
-            throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out"
-                    + OR_PAID_ANOTHER_WAY);
+            throw invalid(
+                    field + ": according to the provider or an operator, this refund was not paid. Remove the entry"
+                            + OR_PAID_ANOTHER_WAY);
+        }
+        if (refund.providerRefundId() != null) {
+            outflow.addProviderRefundId(refund.providerRefundId());
         }
         boolean isNewlyDeclared =
                 key != null || (isHistory && !outflow.outflow().isHistory());
@@ -317,42 +333,41 @@ final class EarlierRefundImporter {
         Instant at = refund.refundedAt();
         Money amount = money(refund.amountMinor());
         if (at != null && at.isAfter(payment.lockedAt.plus(MAX_FUTURE_OFFSET))) {
-            throw invalid(field + ".refunded_at is in the future; give the time at which the refund was made");
+            throw invalid(field + ".refunded_at is in the future. Use the time at which the refund was made");
         }
         if (requested != null && !requested.getPaymentId().equals(payment.row().getPaymentId())) {
-            throw invalid(field + ".operation_key names a refund of payment " + requested.getPaymentId()
-                    + "; each key has one payment");
+            throw invalid(field + ".operation_key is already used by a refund of payment " + requested.getPaymentId()
+                    + ". A key cannot be used for two payments");
         }
         if (requested != null && requested.getAmountMinor() != refund.amountMinor() && wasDeclared(requested)) {
-            throw invalid(field + ".amount_minor: this key was declared with " + Jobs.amount(requested)
-                    + ", which cannot change");
+            throw invalid(field + ".amount_minor: this operation_key was already declared with "
+                    + Jobs.amount(requested) + ", and the amount cannot change");
         }
         if (match == null && isListComplete() && !refund.wasPaidAnotherWay()) {
             throw invalid(field + ": the provider lists no such refund of " + amount
-                    + " for this payment; check its id, amount and"
-                    + " date, or repeat this request when the provider has made it; leave out a refund that is still to be paid"
-                    + OR_PAID_ANOTHER_WAY);
+                    + ". Check its ID, amount and date, or retry once the provider lists it."
+                    + " Declare only refunds that were already paid" + OR_PAID_ANOTHER_WAY);
         }
         if (mayBeUnpaidRequest(refund, match, requested)) {
             throw invalid(field + ".operation_key: nothing shows that " + refund.operationKey()
-                    + " was paid; leave the entry out if we are to pay it; if another system has paid it, give its"
-                    + " provider_refund_id, or register the payment first with the refund's refunded_at: the day on which it was paid, not asked for"
+                    + " was paid. If it is still owed, remove the entry. If another system paid it, add its"
+                    + " provider_refund_id, or register the payment first with refunded_at set to the day it was paid (not requested)"
                     + OR_PAID_ANOTHER_WAY);
         }
         if (match != null && refund.operationKey() != null && requested == null && isAmbiguousMatch(refund, match)) {
-            throw invalid(field + ".provider_refund_id is needed, because refund " + match.reference()
-                    + " has this amount and date and may have paid a request here; give the id");
+            throw invalid(field + ".provider_refund_id is required, because refund " + match.reference()
+                    + " has the same amount and date, and may have paid one of your other requests");
         }
         if (match != null && match.amount() != null && !match.amount().equals(amount)) {
-            throw invalid(field + ".amount_minor: refund " + match.reference() + " has " + match.amount() + ", not "
+            throw invalid(field + ".amount_minor: refund " + match.reference() + " is for " + match.amount() + ", not "
                     + amount);
         }
         if (match != null
                 && match.operationKey() != null
                 && refund.operationKey() != null
                 && !match.operationKey().equals(refund.operationKey())) {
-            throw invalid(
-                    field + ".operation_key: refund " + match.reference() + " has the key " + match.operationKey());
+            throw invalid(field + ".operation_key: refund " + match.reference() + " already has the key "
+                    + match.operationKey());
         }
     }
 
@@ -361,7 +376,10 @@ final class EarlierRefundImporter {
         return books.unreversedOutflowsOf(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
     }
 
-    /** Whether the provider has listed all refunds of the payment. If it has not, a declared refund is believed without being listed. */
+    /**
+     * Whether the provider has listed all refunds of the payment. If it has not, a declared refund is accepted even though it is not
+     * listed.
+     */
     private boolean isListComplete() {
         return read != null && read.coverage() == PaymentRead.RefundCoverage.EXPLAINED;
     }

@@ -7,8 +7,9 @@ import dev.refundfence.engine.db.DatabaseClock;
 import org.jooq.DSLContext;
 
 /**
- * Decides the race between a request and its cancel. Both insert the operation key, and the second waits for the first to commit. If the
- * cancel was first, the key has no refund. That is a <em>tombstone</em>: the request is stored as cancelled when it arrives.
+ * Resolves the race between a refund request and its cancellation. Both insert the operation key, so whichever comes second waits for the
+ * first to commit. If the cancellation comes first, the key exists without a refund. Such a key is a <em>tombstone</em>: when the request
+ * arrives, it is stored as cancelled.
  */
 final class OperationKeys {
 

@@ -3,7 +3,7 @@ package dev.refundfence.engine.intake;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.EarlierRefund;
-import dev.refundfence.engine.books.FileClaims;
+import dev.refundfence.engine.books.FieldsFromFile;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
@@ -30,8 +30,8 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers and corrects callers' payments, raises their captured amounts and stores the refunds that other systems made earlier. Each of
- * these is one transaction, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ * Registers and corrects payments, raises their captured amounts and stores earlier refunds made by other systems. Each operation is one
+ * transaction and is idempotent, even after a {@link CommitUnknownException}.
  */
 public final class PaymentIntake {
 
@@ -48,18 +48,18 @@ public final class PaymentIntake {
     }
 
     /**
-     * Registers the payment of a batch's line, and leaves a registered one as it is. That one may be stored under another id, if the line
-     * has only the provider's id or the payment's second id.
+     * Registers the payment of a batch line. A payment that is already registered is left unchanged. It may be stored under a different ID
+     * if the line has only the provider's ID or the payment's second ID.
      *
-     * @param isAmountFromFile whether the provider could not be asked for the captured amount
+     * @param isAmountFromFile whether the captured amount comes from the file, because the provider cannot be queried for it
      */
     public RegistrationResult registerIfUnknown(Payment payment, boolean isAmountFromFile) {
-        var claims = new FileClaims(!payment.hasProvidersId(), isAmountFromFile);
+        var fromFile = new FieldsFromFile(!payment.hasProvidersId(), isAmountFromFile);
         return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(
-                        sql -> new RegistrationResult.Registered(LockedPayment.insert(sql, payment, claims)));
-            } catch (DuplicateKeyException taken) {
+                        sql -> new RegistrationResult.Registered(LockedPayment.insert(sql, payment, fromFile)));
+            } catch (DuplicateKeyException duplicate) {
                 Optional<StoredPayment> stored = payments.find(payment.providerRef());
                 requireNoConflict(
                         payments,
@@ -67,17 +67,20 @@ public final class PaymentIntake {
                                 .map(owner ->
                                         payment.withPaymentId(owner.payment().paymentId()))
                                 .orElse(payment));
-                return new RegistrationResult.AlreadyRegistered(stored.orElseThrow(() -> taken));
+                return new RegistrationResult.AlreadyRegistered(stored.orElseThrow(() -> duplicate));
             }
         });
     }
 
-    /** Stores a payment as its provider shows it, or raises the stored one's amount. Unlike the caller's registration, it changes no id. */
-    RegistrationResult registerAsShown(Payment payment) {
+    /**
+     * Stores a payment as its provider returned it, or raises the stored amount. Unlike the caller's registration, this never changes an
+     * ID.
+     */
+    RegistrationResult registerFromProvider(Payment payment) {
         return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(sql -> new RegistrationResult.Registered(insert(sql, payment, null)));
-            } catch (DuplicateKeyException taken) {
+            } catch (DuplicateKeyException duplicate) {
                 requireNoConflict(payments, payment);
                 return transactions.write(
                         sql -> new RegistrationResult.AlreadyRegistered(update(lock(sql, payment), payment, null)));
@@ -86,11 +89,12 @@ public final class PaymentIntake {
     }
 
     /**
-     * The caller's registration. Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 is registered
-     * again with 100.00 after a further capture. Its captured amount becomes 100.00, and a late repeat of the 40.00 then changes nothing.
+     * Handles a registration by the caller: stores a new payment, or updates the stored one. For example, a payment of 40.00 is registered
+     * again with 100.00 after a further capture. Its captured amount becomes 100.00, and a late retry of the 40.00 registration changes
+     * nothing.
      *
-     * <p>A payment that is stored under the provider's id, or under an id from a file, gets the caller's id as its second id. What only a
-     * file has claimed is {@linkplain #correct corrected}.
+     * <p>If the payment is stored under the provider's ID or an ID from a file, the caller's ID becomes its second ID. Fields that came
+     * only from a file are {@linkplain #correct corrected}.
      *
      * @param history null if the payment has no earlier refunds
      */
@@ -99,8 +103,9 @@ public final class PaymentIntake {
             try {
                 return writeRejectingHistoryConflicts(
                         sql -> new RegistrationResult.Registered(insert(sql, payment, history)));
-            } catch (DuplicateKeyException taken) {
-                Payment stored = findUpdatable(payment).orElseThrow(() -> taken).payment();
+            } catch (DuplicateKeyException duplicate) {
+                Payment stored =
+                        findUpdatable(payment).orElseThrow(() -> duplicate).payment();
                 return registerAgain(stored, payment, history);
             }
         });
@@ -112,22 +117,25 @@ public final class PaymentIntake {
                 LockedPayment locked =
                         LockedPayment.lockExisting(sql, stored.caller().value(), stored.paymentId());
                 addSecondIdIfNew(locked, payment);
-                correctFileClaims(locked, payment);
+                correctFieldsFromFile(locked, payment);
                 return new RegistrationResult.AlreadyRegistered(update(locked, payment, history));
             });
-        } catch (DuplicateKeyException taken) {
-            // A concurrent registration has taken one of the two ids.
+        } catch (DuplicateKeyException duplicate) {
+            // A concurrent registration has taken one of the two IDs.
             requireNoConflict(payments, payment);
-            throw taken;
+            throw duplicate;
         }
     }
 
-    /** The stored payment that the caller's registration would update; empty if it is new. Throws a {@link RejectedException} for a conflict. */
+    /**
+     * The stored payment that the caller's registration would update; empty if it is new. Throws a {@link RejectedException} for a
+     * conflict.
+     */
     Optional<StoredPayment> findUpdatable(Payment payment) {
         Optional<StoredPayment> byId = payments.find(payment.caller(), payment.paymentId());
         Optional<StoredPayment> byProviderId = payments.find(payment.providerRef())
                 .filter(owner -> owner.payment().caller().equals(payment.caller()));
-        byId.filter(stored -> !stored.fileClaims().any())
+        byId.filter(stored -> !stored.fieldsFromFile().any())
                 .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
         if (byId.isPresent()
                 || byProviderId.filter(StoredPayment::mayGetSecondId).isEmpty()) {
@@ -145,43 +153,45 @@ public final class PaymentIntake {
             throw providerIdTaken(stored);
         }
         if (!locked.trySetSecondId(payment.paymentId())) {
-            throw conflict("payment_id stands for another payment; register this one under another payment_id");
+            throw conflict(
+                    "payment_id is already used by another payment. Register this payment under a different payment_id");
         }
         auditCorrection(locked, "added the payment_id " + payment.paymentId());
     }
 
     /**
-     * For example, a file said that Adyen had captured 450.00, and the shop registers 45.00. A file's provider id is replaced only while no
-     * refund is open, because that refund was approved for the provider id in the file.
+     * Replaces the fields that came from a file with the caller's values. For example, a file said that Adyen had captured 450.00, and the
+     * shop registers 45.00. The provider ID is replaced only while no refund is open, because an open refund was approved for the provider
+     * ID in the file.
      */
-    private static void correctFileClaims(LockedPayment locked, Payment payment) {
+    private static void correctFieldsFromFile(LockedPayment locked, Payment payment) {
         StoredPayment stored = StoredPayment.of(locked.row());
         boolean isCorrectable = stored.payment().providerRef().equals(payment.providerRef())
-                ? stored.fileClaims().amount() && hasSameSeller(stored.payment(), payment)
-                : stored.fileClaims().id() && stored.reservedMinor() == 0;
+                ? stored.fieldsFromFile().amount() && hasSameSeller(stored.payment(), payment)
+                : stored.fieldsFromFile().id() && stored.reservedMinor() == 0;
         if (isCorrectable) {
             correct(locked, payment);
         }
-        locked.clearFileClaims();
+        locked.clearFieldsFromFile();
     }
 
     private RegistrationResult writeRejectingHistoryConflicts(Function<DSLContext, RegistrationResult> work) {
         try {
             return transactions.write(work);
-        } catch (DuplicateKeyException taken) {
+        } catch (DuplicateKeyException duplicate) {
             // A concurrent request has stored one of the earlier refunds, or its key, for another payment.
-            if (taken.violatesKey("uk_refund_jobs_provider_refund_id")
-                    || taken.violatesKey("uk_refund_jobs_caller_operation_key")) {
+            if (duplicate.violatesKey("uk_refund_jobs_provider_refund_id")
+                    || duplicate.violatesKey("uk_refund_jobs_caller_operation_key")) {
                 throw new RejectedException(
                         RejectionCode.HISTORY_INVALID,
-                        "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund; check both");
+                        "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund. Check both fields");
             }
-            throw taken;
+            throw duplicate;
         }
     }
 
     private static StoredPayment insert(DSLContext sql, Payment payment, @Nullable DeclaredHistory history) {
-        StoredPayment stored = LockedPayment.insert(sql, payment, FileClaims.NONE);
+        StoredPayment stored = LockedPayment.insert(sql, payment, FieldsFromFile.NONE);
         return history == null ? stored : update(lock(sql, payment), payment, history);
     }
 
@@ -198,7 +208,7 @@ public final class PaymentIntake {
         return locked.snapshot();
     }
 
-    /** Whether the stored payment has all of these refunds already, so that its provider need not be asked about them again. */
+    /** Whether all of these refunds are already stored, so that there is no need to verify them with the provider again. */
     public boolean areEarlierRefundsStored(Payment stored, List<EarlierRefund> refunds) {
         return refunds.isEmpty()
                 || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
@@ -214,12 +224,12 @@ public final class PaymentIntake {
     private static void requireSameExceptAmount(Payment stored, Payment payment) {
         if (isSameIdAndCurrency(stored, payment) && !hasSameSeller(stored, payment)) {
             throw conflict("seller: the payment is registered "
-                    + (stored.seller() == null ? "without one" : "with " + stored.seller())
-                    + "; give it as it is registered, or send a correction");
+                    + (stored.seller() == null ? "without a seller" : "with " + stored.seller())
+                    + ". Send the same value, or correct the registration");
         }
         if (!isSameExceptAmount(stored, payment)) {
-            throw conflict("payment_id stands for another payment: " + describe(stored)
-                    + "; if that was a mistake, send a correction");
+            throw conflict("payment_id is already used by another payment: " + describe(stored)
+                    + ". If that registration is wrong, correct it");
         }
     }
 
@@ -236,12 +246,12 @@ public final class PaymentIntake {
                 && one.captured().currency().equals(other.captured().currency());
     }
 
-    /** Throws a {@link RejectedException} if another payment has the provider's id. Its message hides other callers' payment ids. */
+    /** Throws a {@link RejectedException} if another payment has the provider's ID. Its message hides other callers' payment IDs. */
     public static void requireProviderIdNotTaken(KnownPayments payments, Payment payment) {
         payments.find(payment.providerRef()).ifPresent(owner -> {
             if (!owner.payment().caller().equals(payment.caller())) {
                 throw conflict(
-                        "provider_payment_id is registered by another caller; only its owner can refund a payment");
+                        "provider_payment_id is registered by another caller. Only that caller can refund the payment");
             }
             if (!owner.hasId(payment.paymentId())) {
                 throw providerIdTaken(owner);
@@ -250,58 +260,62 @@ public final class PaymentIntake {
     }
 
     private static RejectedException providerIdTaken(StoredPayment owner) {
-        return conflict("provider_payment_id is registered already, as payment_id "
+        return conflict("provider_payment_id is already registered as payment_id "
                 + Objects.requireNonNullElse(owner.secondId(), owner.payment().paymentId())
-                + "; one payment has one balance: register further captures and ask for refunds under that id");
+                + ". Use that payment_id to register further captures and to request refunds");
     }
 
-    /** Replaces a wrong registration, with an audit entry. Once a send may have paid, only the captured amount can change. */
-    public RegistrationResult correct(Payment right) {
+    /**
+     * Replaces an incorrect registration and writes an audit entry. Once a send may have been paid, only the captured amount can change.
+     */
+    public RegistrationResult correct(Payment corrected) {
         return RegistrationResult.catchingRejection(() -> {
             try {
                 return transactions.write(
-                        sql -> new RegistrationResult.AlreadyRegistered(correct(lock(sql, right), right)));
-            } catch (DuplicateKeyException taken) {
-                requireProviderIdNotTaken(payments, right);
-                throw taken;
+                        sql -> new RegistrationResult.AlreadyRegistered(correct(lock(sql, corrected), corrected)));
+            } catch (DuplicateKeyException duplicate) {
+                requireProviderIdNotTaken(payments, corrected);
+                throw duplicate;
             }
         });
     }
 
-    private static StoredPayment correct(LockedPayment locked, Payment right) {
-        Payment wrong = PaymentTables.toPayment(locked.row());
-        locked.clearFileClaims();
-        if (wrong.equals(right.withPaymentId(wrong.paymentId()))) {
+    private static StoredPayment correct(LockedPayment locked, Payment corrected) {
+        Payment previous = PaymentTables.toPayment(locked.row());
+        locked.clearFieldsFromFile();
+        if (previous.equals(corrected.withPaymentId(previous.paymentId()))) {
             return locked.snapshot();
         }
-        // The first id, such as pi_1, would otherwise lead to another customer's payment.
-        if (locked.secondId() != null && !wrong.providerRef().equals(right.providerRef())) {
-            throw conflict("the payment is also known as " + wrong.paymentId()
-                    + ", so its provider_payment_id stays; register the right payment under another payment_id");
-        }
-        boolean onlyAmountChanges = isSameExceptAmount(wrong, right);
-        // An idempotency key holds only within one seller's account.
-        if (!hasSameSeller(wrong, right) && locked.allBooks().refunds().stream().anyMatch(PaymentBooks.Refund::sent)) {
+        // Otherwise the payment's first ID, such as pi_1, would refer to another customer's payment.
+        if (locked.secondId() != null && !previous.providerRef().equals(corrected.providerRef())) {
             throw conflict(
-                    "seller: a refund of this payment was sent, so its seller stays; register the right payment under another payment_id");
+                    "the payment is also known as " + previous.paymentId()
+                            + ", so its provider_payment_id cannot change. Register the correct payment under a different payment_id");
         }
-        if (!isSameIdAndCurrency(wrong, right)) {
+        boolean onlyAmountChanges = isSameExceptAmount(previous, corrected);
+        // An idempotency key is valid only within one seller's account.
+        if (!hasSameSeller(previous, corrected)
+                && locked.allBooks().refunds().stream().anyMatch(PaymentBooks.Refund::sent)) {
+            throw conflict(
+                    "seller: a refund of this payment was sent, so its seller cannot change. Register the correct payment under a different payment_id");
+        }
+        if (!isSameIdAndCurrency(previous, corrected)) {
             requireNothingPaid(locked.allBooks());
-            requireCorrectionLosesNoRecord(locked.allBooks(), wrong, right);
+            requireCorrectionLosesNoRecord(locked.allBooks(), previous, corrected);
             requireNoOpenRefundByProviderId(locked);
         }
-        locked.replaceRegistration(right);
+        locked.replaceRegistration(corrected);
         long missing = locked.row().getExcessMinor() - locked.allBooks().reservedUnsentMinor();
         if (onlyAmountChanges
                 && missing > 0
-                && right.captured().minor() < wrong.captured().minor()) {
+                && corrected.captured().minor() < previous.captured().minor()) {
             throw new RejectedException(
                     RejectionCode.AMOUNT_INVALID,
-                    "captured_minor must cover what has left the payment or is being sent; it is " + missing
-                            + " too low");
+                    "captured_minor is " + missing
+                            + " too low. It must cover all refunds and chargebacks, including refunds that are being sent");
         }
 
-        auditCorrection(locked, "was " + describe(wrong));
+        auditCorrection(locked, "was " + describe(previous));
         return locked.snapshot();
     }
 
@@ -319,9 +333,9 @@ public final class PaymentIntake {
     }
 
     /**
-     * Rejects a correction while the payment has an open refund whose request named it by the provider's payment id. For example, order-7
-     * is wrongly registered as pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's
-     * customer.
+     * Rejects a correction while the payment has an open refund whose request identified the payment by the provider's payment ID. For
+     * example, order-7 is wrongly registered as pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to
+     * order-7's customer.
      */
     private static void requireNoOpenRefundByProviderId(LockedPayment locked) {
         LockedRefund other = lockRefunds(
@@ -330,50 +344,53 @@ public final class PaymentIntake {
                 .orElse(null);
         if (other != null) {
             throw conflict("refund " + other.row().getOperationKey()
-                    + " was asked for by the old provider_payment_id; cancel it,"
-                    + " or have operators end its review, and repeat this correction");
+                    + " was requested with the old provider_payment_id and is still open. Cancel it,"
+                    + " or have an operator resolve its review, then retry this correction");
         }
     }
 
     private static void requireNothingPaid(PaymentBooks books) {
         if (books.hasSendThatMayHavePaid()) {
-            throw conflict("a refund of this payment was sent, so only captured_minor can be corrected; if the provider"
-                    + " has rejected it, repeat this correction when it has ended as failed; otherwise register the"
-                    + " right payment under another payment_id");
+            throw conflict("a refund of this payment was sent, so only captured_minor can be corrected. If the provider"
+                    + " declined the refund, retry this correction once the refund has failed. Otherwise, register the"
+                    + " correct payment under a different payment_id");
         }
     }
 
     /**
-     * Rejects a correction that would lose money which only our records know: a bank transfer, a declared refund, or a loss that the caller
-     * reported. The old provider id could be registered again without it, and be refunded twice. And an unsent refund of ours that is
-     * recorded as paid by another system would lose that record, and be sent.
+     * Rejects a correction that would lose money known only from our records: a manual payout, a declared earlier refund, or a lost dispute
+     * that the caller reported. The old provider ID could then be registered again without that money, and be refunded twice. An unsent
+     * refund that is recorded as paid by another system would also lose that record, and be sent.
      *
-     * <p>It also rejects another provider, account or currency while a refund is open, because the refund's row stores those. The same
-     * holds once the provider has taken a send, because a late report about that send must still fit the payment.
+     * <p>Also rejects a change of provider, account or currency while a refund is open, because the refund's row stores those values. The
+     * same applies once the provider has accepted a send, because a late report about that send must still match the payment.
      */
-    private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
-        if (!wrong.providerRef().equals(right.providerRef())
+    private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment previous, Payment corrected) {
+        if (!previous.providerRef().equals(corrected.providerRef())
                 && books.outflows().stream()
                         .filter(Outflow::lowersBalance)
                         .anyMatch(outflow ->
                                 outflow.assigned() || outflow.source().isOnlyInOurRecords())) {
             throw conflict(
-                    "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
-                            + " right payment under another payment_id");
+                    "provider_payment_id cannot change, because earlier refunds, a lost dispute or a manual payout are recorded for it."
+                            + " Register the correct payment under a different payment_id");
         }
-        boolean onlyIdChanges = wrong.providerRef()
+        boolean onlyIdChanges = previous.providerRef()
                         .provider()
-                        .equals(right.providerRef().provider())
-                && wrong.providerRef().account().equals(right.providerRef().account())
-                && wrong.captured().currency().equals(right.captured().currency());
-        if (!onlyIdChanges && books.mayProviderHaveTakenAnySend()) {
-            throw conflict("the old provider has taken a refund in the old currency, so both stay; register the right"
-                    + " payment under another payment_id");
+                        .equals(corrected.providerRef().provider())
+                && previous.providerRef()
+                        .account()
+                        .equals(corrected.providerRef().account())
+                && previous.captured().currency().equals(corrected.captured().currency());
+        if (!onlyIdChanges && books.mayProviderHaveAcceptedAnySend()) {
+            throw conflict(
+                    "the provider, account and currency cannot change, because the provider may have accepted a refund of this payment."
+                            + " Register the correct payment under a different payment_id");
         }
         if (!onlyIdChanges && books.balance().reserved() > 0) {
             throw conflict(
-                    "the payment has an open refund at the old provider or in the old currency; cancel it, or have"
-                            + " operators end its review, and repeat this correction");
+                    "the provider, account and currency cannot change while the payment has an open refund. Cancel the refund, or have"
+                            + " an operator resolve its review, then retry this correction");
         }
     }
 
@@ -402,9 +419,9 @@ public final class PaymentIntake {
     }
 
     private static String describe(Payment payment) {
-        return payment.captured() + ", taken with " + payment.providerRef().provider() + " as "
+        return payment.captured() + ", paid at " + payment.providerRef().provider() + " as "
                 + payment.providerRef().providerPaymentId()
-                + (payment.seller() == null ? "" : " of seller " + payment.seller());
+                + (payment.seller() == null ? "" : " for seller " + payment.seller());
     }
 
     private static RejectedException conflict(String message) {

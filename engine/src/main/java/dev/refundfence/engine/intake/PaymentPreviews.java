@@ -27,26 +27,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks providers about the payments of a batch's lines, for the batch's check. For example, a line asks for all of Stripe's charge ch_1.
- * One request shows that this is the payment pi_1, with 45.00 captured and 5.00 refunded, so the preview says 40.00.
+ * Fetches the payments of a batch's lines from their providers while the batch is being checked. For example, a line requests the remaining
+ * balance of the Stripe charge ch_1. One call shows that the charge belongs to the payment pi_1, with 45.00 captured and 5.00 refunded, so
+ * the preview shows 40.00.
  *
- * <p>No payment is registered here, and a registered one changes only by its provider's word, never by a file's. Call every method outside
- * any transaction. A method that rejects throws a {@link RejectedException}. Thread-safe.
+ * <p>This class never registers a payment. It updates a registered payment only with data from the provider, never with data from a file.
+ * Call every method outside a transaction. Rejections are thrown as {@link RejectedException}.
  */
 public final class PaymentPreviews {
-    // Stripe limits each endpoint, and our limit is for a read and a send together. So one endpoint takes half of it.
+    // Stripe's rate limit is per endpoint, while ours covers a read and a send together. So one endpoint gets half of
+    // ours.
     private static final double SHARE_OF_RATE_LIMIT = 0.5;
     private static final int MAX_REQUESTS_IN_FLIGHT = 32;
     private static final int MAX_TRIES = 3;
 
     /**
-     * What a provider has answered when asked for a payment by its id.
+     * The result of fetching a payment from its provider by ID.
      *
-     * @param payment null after a rejection, and if the provider finds no payment by its id alone
-     * @param rejection null unless the id is wrong or the provider has not answered
+     * @param payment null after a rejection, or if the provider cannot find payments by ID alone
+     * @param rejection null unless the ID is wrong or the provider did not respond
      */
-    public record Shown(@Nullable FoundPayment payment, RegistrationResult.@Nullable Rejected rejection) {
-        public static final Shown NOTHING = new Shown(null, null);
+    public record FetchResult(@Nullable FoundPayment payment, RegistrationResult.@Nullable Rejected rejection) {
+        public static final FetchResult NOTHING = new FetchResult(null, null);
 
         private boolean isUnanswered() {
             return rejection != null && rejection.code() == RejectionCode.PROVIDER_UNAVAILABLE;
@@ -61,84 +63,86 @@ public final class PaymentPreviews {
     }
 
     /**
-     * What has left an unregistered payment.
+     * How much of an unregistered payment has already been refunded or charged back.
      *
-     * @param minor what has gone back to the customer or is on its way, in minor units
-     * @param mayComeBack whether some of that is pending, or is listed although the provider's total lacks it shortly after a refund
+     * @param minor the amount paid back to the customer, including pending refunds, in minor units
+     * @param mayBeReversed whether part of that amount may still fail or be returned: a refund is pending, or the provider's total is lower
+     *     than its listed refunds shortly after a refund
      * @param unrefundableMinor the part of the payment that the provider will not refund
      */
-    public record Refunded(long minor, boolean mayComeBack, long unrefundableMinor) {}
+    public record RefundedAmount(long minor, boolean mayBeReversed, long unrefundableMinor) {}
 
     private final Registrations registrations;
     private final Executor requests;
 
-    /** {@code requests} runs each request to a provider, so its threads decide how many can wait for their responses at once. */
+    /** {@code requests} runs the calls to providers, so its number of threads limits how many calls are in flight. */
     public PaymentPreviews(Registrations registrations, Executor requests) {
         this.registrations = registrations;
         this.requests = requests;
     }
 
-    /** Whether this provider is asked about every payment. Adyen, for example, has no request that shows one. */
+    /** Whether every payment is fetched from this provider. Adyen, for example, has no API to fetch a payment. */
     public boolean readsEachPayment(String provider) {
         return registrations.canLookUp(provider);
     }
 
     /**
-     * Asks for these payments in their order, many at once, as fast as the rate limit allows. Starts no first request after
-     * {@code startWithin}, so the result may lack the last payments, or all.
+     * Fetches these payments in order, concurrently, and as fast as the rate limit allows. Stops starting new payments after
+     * {@code startWithin}, so some or all payments may be missing from the result.
      */
-    public Map<ProviderRef, Shown> ask(Collection<ProviderRef> payments, Duration startWithin) {
-        Map<ProviderRef, Shown> answers = askOnce(payments, startWithin);
-        // One request in twenty gets a 429 while others share the limit. That must not end the caller's step.
+    public Map<ProviderRef, FetchResult> fetchAll(Collection<ProviderRef> payments, Duration startWithin) {
+        Map<ProviderRef, FetchResult> results = fetchOnce(payments, startWithin);
+        // About one request in twenty gets a 429 when the rate limit is shared. Retry those, so that the batch check
+        // can continue.
         for (int tries = 1; tries < MAX_TRIES; tries++) {
-            List<ProviderRef> unanswered = answers.keySet().stream()
-                    .filter(ref -> Objects.requireNonNull(answers.get(ref)).isUnanswered())
+            List<ProviderRef> unavailable = results.keySet().stream()
+                    .filter(ref -> Objects.requireNonNull(results.get(ref)).isUnanswered())
                     .toList();
-            if (unanswered.size() < answers.size()) {
-                answers.putAll(askOnce(unanswered, startWithin));
+            if (unavailable.size() < results.size()) {
+                results.putAll(fetchOnce(unavailable, startWithin));
             }
         }
-        return answers;
+        return results;
     }
 
-    private Map<ProviderRef, Shown> askOnce(Collection<ProviderRef> payments, Duration startWithin) {
-        long began = System.nanoTime();
+    private Map<ProviderRef, FetchResult> fetchOnce(Collection<ProviderRef> payments, Duration startWithin) {
+        long startNanos = System.nanoTime();
         var inFlight = new Semaphore(MAX_REQUESTS_IN_FLIGHT);
-        Map<ProviderRef, CompletableFuture<Shown>> started = new LinkedHashMap<>();
+        Map<ProviderRef, CompletableFuture<FetchResult>> started = new LinkedHashMap<>();
         for (ProviderRef ref : payments) {
             if (!readsEachPayment(ref.provider())) {
-                started.put(ref, CompletableFuture.completedFuture(Shown.NOTHING));
+                started.put(ref, CompletableFuture.completedFuture(FetchResult.NOTHING));
                 continue;
             }
             inFlight.acquireUninterruptibly();
-            if (System.nanoTime() - began > startWithin.toNanos()
+            if (System.nanoTime() - startNanos > startWithin.toNanos()
                     || !registrations.awaitReadQuota(ref.provider(), SHARE_OF_RATE_LIMIT, 1)) {
                 break;
             }
             started.put(
                     ref,
                     CompletableFuture.supplyAsync(() -> find(ref), requests)
-                            .whenComplete((shown, failure) -> inFlight.release()));
+                            .whenComplete((fetched, failure) -> inFlight.release()));
         }
-        Map<ProviderRef, Shown> answers = new LinkedHashMap<>();
-        started.forEach((ref, answer) -> answers.put(ref, answer.join()));
-        return answers;
+        Map<ProviderRef, FetchResult> results = new LinkedHashMap<>();
+        started.forEach((ref, future) -> results.put(ref, future.join()));
+        return results;
     }
 
-    private Shown find(ProviderRef ref) {
+    private FetchResult find(ProviderRef ref) {
         try {
-            return new Shown(registrations.findAtProvider(ref, SHARE_OF_RATE_LIMIT), null);
+            return new FetchResult(registrations.findAtProvider(ref, SHARE_OF_RATE_LIMIT), null);
         } catch (RejectedException rejected) {
-            return new Shown(null, rejected.toAnswer());
+            return new FetchResult(null, rejected.toResult());
         }
     }
 
     /**
-     * The payment that a line's provider columns name: one of the {@code known} payments, unchanged, or else the payment that the line would
-     * register. The request must have no {@code earlierRefunds}.
+     * Returns the payment that a line's provider columns identify. This is one of the {@code known} payments, unchanged, or else the
+     * payment that the line would register. The request must have no {@code earlierRefunds}.
      */
-    public Payment resolve(ValidPaymentRequest request, Shown shown, KnownPayments known) {
-        FoundPayment found = shown.paymentOrReject();
+    public Payment resolve(ValidPaymentRequest request, FetchResult fetched, KnownPayments known) {
+        FoundPayment found = fetched.paymentOrReject();
         StoredPayment stored =
                 registrations.findStored(known, request, request.providerRef().providerPaymentId(), true);
         if (stored != null && registrations.addsNothingToStored(request, stored.payment())) {
@@ -153,26 +157,28 @@ public final class PaymentPreviews {
         if (registered.captured().minor() < payment.captured().minor() && found == null) {
             throw new RejectedException(
                     RejectionCode.PAYMENT_CONFLICT,
-                    "captured: the payment has " + registered.captured()
-                            + ", and a file cannot change that; correct the line, or the payment's registration");
+                    "captured: the payment is registered with " + registered.captured()
+                            + ", and a file cannot change that amount. Correct the line or the payment's registration");
         }
         return registered;
     }
 
     /**
-     * What has left an unregistered payment. Zero if its provider cannot say. Stores nothing.
+     * Returns how much of an unregistered payment has already been refunded or charged back. Zero if its provider cannot be queried. Stores
+     * nothing.
      *
-     * @param mustBeExact whether to reject a payment whose refunds do not add up, because a line asks for all that is left
+     * @param mustBeExact whether to reject a payment whose refunds do not add up. True if a line requests the remaining balance
      */
-    public Refunded refunded(Payment payment, Shown shown, boolean mustBeExact) {
-        FoundPayment found = shown.paymentOrReject();
+    public RefundedAmount refunded(Payment payment, FetchResult fetched, boolean mustBeExact) {
+        FoundPayment found = fetched.paymentOrReject();
         if (found != null && found.refundedMinor() != null) {
-            return new Refunded(found.refundedMinor(), false, 0);
+            return new RefundedAmount(found.refundedMinor(), false, 0);
         }
-        // A provider that can only list refunds, such as our ledger, is asked only if the amount depends on that list.
+        // A provider that can only list refunds, such as our ledger, is queried only if the amount depends on that
+        // list.
         String provider = payment.providerRef().provider();
         if (!(mustBeExact ? registrations.canReadRefunds(provider) : readsEachPayment(provider))) {
-            return new Refunded(0, false, 0);
+            return new RefundedAmount(0, false, 0);
         }
         ProviderGateway.PaymentResult result =
                 registrations.fetchOrReject(payment, List.of()).result();
@@ -187,7 +193,7 @@ public final class PaymentPreviews {
         if (mustBeExact && read.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
             throw new RejectedException(
                     RejectionCode.AMOUNT_INVALID,
-                    "amount: " + provider + " does not show how much is left; give the amount");
+                    "amount: " + provider + " does not report this payment's refundable balance. Enter an amount");
         }
         List<ReportedRefund> listed = result.refunds().stream()
                 .flatMap(event -> Stream.ofNullable(event.refund()))
@@ -202,34 +208,36 @@ public final class PaymentPreviews {
                 .map(dispute -> Objects.requireNonNullElse(dispute.amount(), captured));
         boolean isTotalBelowList = result.refundedMinor() != null && result.refundedMinor() < refundsMinor;
         Money limit = Objects.requireNonNullElse(result.refundLimit(), captured);
-        return new Refunded(
+        return new RefundedAmount(
                 refundsMinor + chargebacks.mapToLong(Money::minor).sum(),
                 (isTotalBelowList && registrations.includesRecentRefund(provider, listed))
                         || listed.stream().anyMatch(refund -> !refund.status().hasEnded()),
                 Math.max(0, captured.minor() - limit.minor()));
     }
 
-    /**
-     * Stores what the provider shows of a registered payment and our records lack: a further capture, refunds and disputes.
-     */
-    public CaughtUp catchUp(StoredPayment stored, Shown shown) {
-        FoundPayment found = shown.paymentOrReject();
-        // A lower total than ours matters too: a refund that has failed unreported must not settle a line.
+    /** Updates a registered payment with any further captures, refunds and disputes that its provider shows. */
+    public RefreshResult refresh(StoredPayment stored, FetchResult fetched) {
+        FoundPayment found = fetched.paymentOrReject();
+        // A total lower than ours matters too. If a refund failed without our knowledge, it must not make a line look
+        // already refunded.
         boolean totalIsOurs =
                 found != null && Objects.equals(found.refundedMinor(), stored.refundedMinor() + stored.externalMinor());
-        return registrations.catchUp(stored.payment(), found, !totalIsOurs);
+        return registrations.refresh(stored.payment(), found, !totalIsOurs);
     }
 
-    /** After {@link #catchUp}: whether the provider's total lacks a refund of our records, which may therefore have come back. */
-    public boolean mayHaveUnlistedReturn(StoredPayment stored, CaughtUp caughtUp) {
-        return registrations.mayHaveUnlistedReturn(stored, caughtUp);
+    /**
+     * Whether one of our recorded refunds is missing from the provider's total, and so may have been returned. Call this after
+     * {@link #refresh}.
+     */
+    public boolean mayHaveUnlistedReturn(StoredPayment stored, RefreshResult refreshed) {
+        return registrations.mayHaveUnlistedReturn(stored, refreshed);
     }
 
-    private static RejectedException captureDiffers(Money shown, Money stated) {
+    private static RejectedException captureDiffers(Money fetched, Money stated) {
         return new RejectedException(
-                shown.currency().equals(stated.currency())
+                fetched.currency().equals(stated.currency())
                         ? RejectionCode.AMOUNT_INVALID
                         : RejectionCode.CURRENCY_MISMATCH,
-                "captured: the provider has captured " + shown + ", not " + stated);
+                "captured: the provider has captured " + fetched + ", not " + stated);
     }
 }

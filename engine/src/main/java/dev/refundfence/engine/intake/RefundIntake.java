@@ -9,10 +9,10 @@ import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.AllThatIsLeft;
 import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.RemainingBalance;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.OperatorActions;
@@ -59,7 +59,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Accepts refunds: stores the row and reserves its amount in one transaction. A repeated request finds the stored refund. Thread-safe. */
+/** Accepts refund requests. One transaction stores the refund and reserves its amount. A retried request returns the stored refund. */
 public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
@@ -68,16 +68,16 @@ public final class RefundIntake {
     private final Function<String, @Nullable ProviderContract> contracts;
     private final DailyLimits limits;
     private final Map<String, Long> approvalAbove;
-    private final AloneLimits aloneLimits;
+    private final SingleOperatorLimits singleOperatorLimits;
     private final @Nullable Admissions admissions;
     // Null inside the refund's own workflow.
     private final @Nullable Consumer<ValidRefundRequest> startWorkflow;
 
     /**
-     * @param contracts the contract of a provider by its name; null for a provider that is not configured here
+     * @param contracts looks up a provider's contract by name, and returns null if the provider is not configured
      * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is empty
      *     there is no limit; otherwise the limit of an unlisted currency is zero
-     * @param aloneLimits how much operators may refund without an approval
+     * @param singleOperatorLimits how much operators may refund without an approval
      * @param admissions lets a new refund skip the dispatcher's queue if nothing waits there; null to queue every refund
      * @param startWorkflow starts the workflow of a refund that has skipped the queue, after the commit; must not block
      */
@@ -86,11 +86,11 @@ public final class RefundIntake {
             Function<String, @Nullable ProviderContract> contracts,
             DailyLimits limits,
             Map<String, Long> approvalAbove,
-            AloneLimits aloneLimits,
+            SingleOperatorLimits singleOperatorLimits,
             @Nullable Admissions admissions,
             @Nullable Consumer<ValidRefundRequest> startWorkflow) {
         this.approvalAbove = Map.copyOf(approvalAbove);
-        this.aloneLimits = aloneLimits;
+        this.singleOperatorLimits = singleOperatorLimits;
         this.transactions = transactions;
         this.limits = limits;
         this.contracts = contracts;
@@ -100,93 +100,107 @@ public final class RefundIntake {
 
     /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
     public RefundIntake withoutWorkflowStart() {
-        return new RefundIntake(transactions, contracts, limits, approvalAbove, aloneLimits, admissions, null);
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, singleOperatorLimits, admissions, null);
     }
 
     /** A copy in which every operator's request waits for an approval, for an operator who was told that it would. */
-    public RefundIntake withoutActingAlone() {
+    public RefundIntake alwaysRequiringApproval() {
         return new RefundIntake(
-                transactions, contracts, limits, approvalAbove, AloneLimits.NONE, admissions, startWorkflow);
+                transactions, contracts, limits, approvalAbove, SingleOperatorLimits.NONE, admissions, startWorkflow);
     }
 
     /**
-     * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refund of a disputed payment is accepted and held.
-     * A rejection for too little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
-     * approval or the provider's confirmation. So is a rejection for another balance than the seen one. A request for all that is left gets its
-     * amount from our records; {@link RefundRequests} asks the provider first. Idempotent, also after a {@link CommitUnknownException}.
+     * Stores the refund, or returns the result that is already stored under its key. Idempotent, even after a
+     * {@link CommitUnknownException}.
+     *
+     * <ul>
+     *   <li>An invalid request is rejected and not stored.
+     *   <li>A refund of a disputed payment is accepted and put on hold.
+     *   <li>A request that exceeds the refundable balance is stored as a failed refund that reserves nothing. The exception is an amount
+     *       that would fit without the deductions that await an approval or the provider's confirmation. That request is not stored, and
+     *       can be retried.
+     *   <li>A request whose {@code seen_refundable_minor} differs from the balance is also stored as a failed refund.
+     *   <li>A request for the remaining balance gets its amount from our records. {@link RefundRequests} refreshes them from the provider
+     *       first.
+     * </ul>
      */
     public IntakeResult accept(ValidRefundRequest request) {
         return accept(request, Requester.SHOP);
     }
 
     /**
-     * As {@link #accept(ValidRefundRequest)}, for the shop or an operator. A second operator must approve an operator's request, unless it
-     * is within the {@link AloneLimits}.
+     * Like {@link #accept(ValidRefundRequest)}, for the shop or an operator. A second operator must approve an operator's request, unless
+     * it is within the {@link SingleOperatorLimits}.
      */
     public IntakeResult accept(ValidRefundRequest request, Requester requester) {
-        return logAnswer(request, storeOrReplay(request, requester));
+        return logResult(request, storeOrReplay(request, requester));
     }
 
     /** Rejects a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public IntakeResult reject(ValidRefundRequest request, Rejected rejection) {
-        IntakeResult answer = transactions.read(sql -> {
+        IntakeResult result = transactions.read(sql -> {
             IntakeResult stored = replayIfStored(sql, request);
             // A key conflict is not reported: the stored refund may be the same request, with the payment under another
-            // id.
+            // ID.
             if (stored == null || stored instanceof Conflict) {
                 return rejection;
             }
-            return namesAnotherSeller(sql, request)
+            return specifiesDifferentSeller(sql, request)
                     ? RejectionMessages.conflict(
-                            Objects.requireNonNull(Jobs.find(sql, request.key())), "names another seller")
+                            Objects.requireNonNull(Jobs.find(sql, request.key())), "specifies a different seller")
                     : stored;
         });
-        return logAnswer(request, answer);
+        return logResult(request, result);
     }
 
-    /** False after a correction of the payment, because the key's first request may have named the seller as it was before. */
-    private static boolean namesAnotherSeller(DSLContext sql, ValidRefundRequest request) {
-        String named = request.payment() == null
+    /**
+     * Whether the request specifies a different seller than the payment has. False if the payment was corrected, because the original
+     * request may have specified the previous seller.
+     */
+    private static boolean specifiesDifferentSeller(DSLContext sql, ValidRefundRequest request) {
+        String seller = request.payment() == null
                 ? null
                 : request.payment().providerRef().seller();
-        PaymentsRecord payment = named == null
+        PaymentsRecord payment = seller == null
                 ? null
                 : PaymentTables.findByEitherId(sql, request.key().caller().value(), request.paymentId());
-        return payment != null && payment.getIdCorrectedAt() == null && !Objects.equals(named, payment.getSeller());
+        return payment != null && payment.getIdCorrectedAt() == null && !Objects.equals(seller, payment.getSeller());
     }
 
     public boolean exists(RefundKey key) {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private IntakeResult logAnswer(ValidRefundRequest request, IntakeResult answer) {
-        if (answer instanceof Conflict conflict) {
-            // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
-            LOG.warn("operation_key_conflict: refund {} is rejected: {}", request.key(), conflict.message());
+    private IntakeResult logResult(ValidRefundRequest request, IntakeResult result) {
+        if (result instanceof Conflict conflict) {
+            // The caller has reused a key, and may ignore our response. The log lets operators find that bug.
+            LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
         }
-        if (answer instanceof Rejected rejected && rejected.code() == RejectionCode.DAILY_LIMIT_EXCEEDED) {
-            LOG.warn("daily_limit_exceeded: refund {} of {} is rejected", request.key(), request.amount());
+        if (result instanceof Rejected rejected && rejected.code() == RejectionCode.DAILY_LIMIT_EXCEEDED) {
+            LOG.warn("daily_limit_exceeded: refund {} of {} was rejected", request.key(), request.amount());
         }
 
-        transactions.report(new MetricEvent.RefundRequested(answer));
-        return answer;
+        transactions.report(new MetricEvent.RefundRequested(result));
+        return result;
     }
 
     /**
-     * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat, is for
-     * all that is left, does not fit the balance or is rejected, or if {@code alongside} violates a unique key, it stores nothing and
-     * returns null; call {@link RefundRequests#accept} then.
+     * The fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction.
+     *
+     * <p>Stores nothing and returns null if the request is a retry, is for the remaining balance, exceeds the balance or is rejected, or if
+     * {@code alongside} violates a unique key. Call {@link RefundRequests#accept} in that case.
      */
     public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
         if (request.all()) {
             return null;
         }
-        Optional<Accepted> answer;
+        Optional<Accepted> result;
         try {
-            answer = transactions.run(sql -> {
+            result = transactions.run(sql -> {
                 alongside.accept(sql);
                 LockedPayment payment = lockPayment(sql, request);
-                // The provider may know of a further capture, so it is asked before the balance decides anything.
+                // The provider may have captured more since the registration, so the slow path checks with it before
+                // rejecting the request.
                 if (payment == null || balanceRejection(payment, request) != null) {
                     return TransactionResult.rollBack(Optional.<Accepted>empty());
                 }
@@ -199,27 +213,28 @@ public final class RefundIntake {
         } catch (DuplicateKeyException repeated) {
             return null;
         }
-        answer.ifPresent(accepted -> transactions.report(new MetricEvent.RefundRequested(accepted)));
-        return answer.orElse(null);
+        result.ifPresent(accepted -> transactions.report(new MetricEvent.RefundRequested(accepted)));
+        return result.orElse(null);
     }
 
     /**
-     * Accepts a request that was previewed ({@link #previewRejection}), in the given transaction. Its amount is fixed, even if it asked for
-     * all that is left. A rejection is not stored, so that a corrected request can use the same key. After a rejection for the daily limit, the
-     * transaction must be rolled back. Throws a {@link DuplicateKeyException} if a refund of another payment takes the key meanwhile.
+     * Accepts a previewed request ({@link #previewRejection}) in the given transaction. Its amount is fixed, even if it requested the
+     * remaining balance. A rejection is not stored, so that a corrected request can use the same key. After a rejection for the daily
+     * limit, the transaction must be rolled back.
      *
-     * @param seenMinor the external money that the requester has seen in the preview, in minor units
+     * @param seenMinor the external money that the requester saw in the preview, in minor units
+     * @throws DuplicateKeyException if a refund of another payment takes the key concurrently
      */
     public IntakeResult acceptPreviewed(
             DSLContext sql, ValidRefundRequest request, Requester requester, long seenMinor) {
         LockedPayment payment = lockPayment(sql, request);
-        IntakeResult answer = Objects.requireNonNullElseGet(
+        IntakeResult result = Objects.requireNonNullElseGet(
                 replayIfStored(sql, request),
                 () -> payment == null
                         ? RejectionMessages.unknownPayment(sql, request)
                         : storePreviewed(payment, request, requester, seenMinor));
-        Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
-        return answer;
+        Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(result));
+        return result;
     }
 
     private IntakeResult storePreviewed(
@@ -232,7 +247,7 @@ public final class RefundIntake {
         }
         RefundJobsRecord row = newRow(request, payment, requester);
         if (!OperationKeys.tryToTake(payment.sql, request.key())) {
-            return answerForTakenKey(payment, row, request).value();
+            return resultForTakenKey(payment, row, request).value();
         }
         row.setSeenMinor(seenMinor);
         return storeAccepted(payment, row, request, requester, isAlreadySent).value();
@@ -245,37 +260,42 @@ public final class RefundIntake {
      * @param earlierMinor the sum of the requester's earlier requests for the same payment that are not stored yet
      */
     public @Nullable Rejected previewRejection(ValidRefundRequest request, PaymentsRecord payment, long earlierMinor) {
-        RejectionCode unfit = balanceRejection(
+        RejectionCode balanceError = balanceRejection(
                 payment,
                 earlierMinor + request.amount().minor(),
                 () -> transactions.read(
                         sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
-        boolean fits =
-                unfit == null || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null);
-        return findPreviewRejection(request, payment, earlierMinor, fits ? null : unfit);
+        boolean fits = balanceError == null
+                || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null);
+        return findPreviewRejection(request, payment, earlierMinor, fits ? null : balanceError);
     }
 
-    /** {@code unfit}: why the payment's balance does not allow the request; null if it does. */
+    /** {@code balanceError} is the reason why the payment's balance does not allow the request, or null if it does. */
     private @Nullable Rejected findPreviewRejection(
-            ValidRefundRequest request, PaymentsRecord payment, long earlierMinor, @Nullable RejectionCode unfit) {
+            ValidRefundRequest request,
+            PaymentsRecord payment,
+            long earlierMinor,
+            @Nullable RejectionCode balanceError) {
         Rejected invalid = RequestValidation.firstError(request, payment, contracts.apply(payment.getProvider()));
         if (invalid != null) {
             return invalid;
         }
-        return unfit == null
-                ? limits.rejectIfAloneOverLimit(request)
-                : rejectionWithAmountLeft(unfit, payment, earlierMinor);
+        return balanceError == null
+                ? limits.rejectIfAmountExceedsLimit(request)
+                : rejectionWithBalance(balanceError, payment, earlierMinor);
     }
 
-    /** {@link AllThatIsLeft} of the payment, in minor units. The payment need not be registered yet, unless it is disputed. */
-    public long mostThatIsAccepted(PaymentsRecord payment) {
+    /**
+     * Returns the payment's {@link RemainingBalance} in minor units. The payment does not have to be registered yet, unless it is disputed.
+     */
+    public long remainingBalanceMinor(PaymentsRecord payment) {
         return Disputes.isDisputed(payment)
-                ? transactions.read(sql -> allThatIsLeft(sql, payment, PaymentTables.readBooks(sql, payment)))
+                ? transactions.read(sql -> remainingBalanceMinor(sql, payment, PaymentTables.readBooks(sql, payment)))
                 : StoredPayment.of(payment).refundableMinor();
     }
 
-    private static long allThatIsLeft(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
-        return AllThatIsLeft.minor(
+    private static long remainingBalanceMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        return RemainingBalance.amountMinor(
                 books, Disputes.isDisputed(payment), Disputes.openChargebacksMinor(sql, payment, books));
     }
 
@@ -287,36 +307,39 @@ public final class RefundIntake {
                 () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
     }
 
-    /** Rejects a line of a file. The payment's earlier lines count as refunded. */
-    private static Rejected rejectionWithAmountLeft(RejectionCode code, PaymentsRecord payment, long earlierMinor) {
+    /** Builds the rejection for a line of a file. Earlier lines for the same payment count as refunded. */
+    private static Rejected rejectionWithBalance(RejectionCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
             case BALANCE_RESERVED ->
                 "amount: only " + left
-                        + " is left for now, because another refund awaits an approval or a review, or is reported"
-                        + " and not confirmed; upload the line again when that is decided";
-            default -> "amount: only " + left + " is left of the payment; lower the amount, or delete the line";
+                        + " is refundable right now, because another refund is awaiting approval, review or"
+                        + " confirmation by the provider. Upload the line again once that refund is resolved";
+            default -> "amount: only " + left + " of the payment is refundable. Lower the amount, or delete the line";
         };
         return new Rejected(code, message);
     }
 
-    /** Returns the stored answer if this exact request is stored; otherwise logs and returns {@code rejection}. Stores nothing. */
+    /** Returns the stored result if this exact request is stored; otherwise logs and returns {@code rejection}. Stores nothing. */
     public IntakeResult rejectUnlessStored(ValidRefundRequest request, Rejected rejection) {
         IntakeResult stored = transactions.read(sql -> replayIfStored(sql, request));
         if (stored != null && !(stored instanceof Conflict)) {
             return stored;
         }
-        LOG.warn("{}: refund {} of {} is rejected", rejection.code().word(), request.key(), request.amount());
+        LOG.warn("{}: refund {} of {} was rejected", rejection.code().word(), request.key(), request.amount());
         transactions.report(new MetricEvent.RefundRequested(rejection));
         return rejection;
     }
 
-    /** What {@link #accept(ValidRefundRequest, Requester)} would answer now to an operator's request. Leaves no row, log line or metric. */
-    public IntakeResult preview(ValidRefundRequest asked, String operator) {
+    /**
+     * Returns what {@link #accept(ValidRefundRequest, Requester)} would currently return for an operator's request. Stores, logs and counts
+     * nothing.
+     */
+    public IntakeResult preview(ValidRefundRequest original, String operator) {
         // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
-            ValidRefundRequest request = withStoredPaymentId(sql, asked);
+            ValidRefundRequest request = withStoredPaymentId(sql, original);
             LockedPayment payment = lockPayment(sql, request);
             IntakeResult stored = replayIfStored(sql, request);
             return stored != null
@@ -326,7 +349,7 @@ public final class RefundIntake {
         });
     }
 
-    /** Replaces a payment's second id by the id under which it is stored. */
+    /** Replaces a payment's second ID by the ID under which it is stored. */
     private static ValidRefundRequest withStoredPaymentId(DSLContext sql, ValidRefundRequest request) {
         return request.withPaymentId(
                 PaymentTables.storedId(sql, request.key().caller().value(), request.paymentId()));
@@ -342,11 +365,11 @@ public final class RefundIntake {
             return transactions.run(sql -> store(sql, lockPayment(sql, request), request, requester));
         } catch (DuplicateKeyException taken) {
             // The key belongs to a declared earlier refund, or two late requests have raced for one tombstone.
-            IntakeResult answer = transactions.read(sql -> replayIfStored(sql, request));
-            if (answer == null) {
+            IntakeResult result = transactions.read(sql -> replayIfStored(sql, request));
+            if (result == null) {
                 throw taken;
             }
-            return answer;
+            return result;
         }
     }
 
@@ -360,9 +383,9 @@ public final class RefundIntake {
         return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
     }
 
-    /** Why the payment's balance does not allow the request; null if it does not. */
+    /** Returns why the payment's balance does not allow the request, or null if the balance allows it. */
     private static @Nullable RejectionCode balanceRejection(LockedPayment payment, ValidRefundRequest request) {
-        return request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor())
+        return request.seenBalanceDiffersFrom(StoredPayment.of(payment.row()).refundableMinor())
                 ? RejectionCode.BALANCE_CHANGED
                 : balanceRejection(
                         payment.row(),
@@ -371,8 +394,8 @@ public final class RefundIntake {
     }
 
     /**
-     * Why the payment cannot take the amount; null if it can. A rejection is final only if the amount would not fit even without the
-     * provisional deductions.
+     * Returns why the amount does not fit the payment's balance, or null if it fits. A rejection is final only if the amount would not fit
+     * even without the provisional deductions.
      */
     private static @Nullable RejectionCode balanceRejection(
             PaymentsRecord row, long amountMinor, Supplier<ProvisionalDeductions> deductions) {
@@ -384,7 +407,7 @@ public final class RefundIntake {
                 row.getReservedMinor() + row.getRefundedMinor() + row.getExternalMinor() + row.getUnrefundableMinor();
         long missing = taken - provisional.outflowsMinor() + amountMinor - row.getCapturedMinor();
         // Example: the bank has taken all 100.00 for an open dispute. A refund of 30.00 is accepted and held, because
-        // a win brings the 100.00 back. The check before its send still stops a refund that does not fit.
+        // winning the dispute returns the 100.00. The check before its send still stops a refund that does not fit.
         if (missing <= 0 && Disputes.isDisputed(row)) {
             return null;
         }
@@ -393,7 +416,12 @@ public final class RefundIntake {
                 : RejectionCode.EXCEEDS_REFUNDABLE;
     }
 
-    /** What lowers the balance and may be freed again. {@code outflowsMinor}: unconfirmed reports, and chargebacks of open disputes. */
+    /**
+     * The deductions from the balance that may still be released.
+     *
+     * @param awaitingDecisionMinor the amount reserved by refunds that await an approval or a review
+     * @param outflowsMinor the amount of unconfirmed reports, and of chargebacks whose disputes are open
+     */
     private record ProvisionalDeductions(long awaitingDecisionMinor, long outflowsMinor) {}
 
     private static ProvisionalDeductions provisionalDeductions(
@@ -408,9 +436,11 @@ public final class RefundIntake {
     }
 
     /**
-     * The amount that the provider has already refunded under this request's idempotency key; null if we have heard of none. Such a request
-     * is accepted regardless of the balance, and is looked up. For example, a payment of 100.00 is refunded in full, and the request is repeated
-     * to a database that has only seen the webhook. Nothing is left, but "failed" would tell the caller that the customer is unpaid.
+     * Returns the amount that the provider has already refunded under this request's idempotency key, or null if we know of no such refund.
+     * Such a request is accepted regardless of the balance, and is looked up instead of sent.
+     *
+     * <p>For example, a payment of 100.00 is refunded in full, and the database is then restored from a backup. The webhook arrives, and
+     * the caller retries the request. The balance is zero, but responding "failed" would tell the caller that the customer is unpaid.
      */
     private @Nullable Long findAlreadySentMinor(DSLContext sql, PaymentsRecord payment, RefundKey key) {
         ProviderContract contract = contracts.apply(payment.getProvider());
@@ -420,36 +450,41 @@ public final class RefundIntake {
                         sql, payment, contract.key().keyOf(key));
     }
 
-    /** A request with its amount, and why the payment's balance does not allow it; {@code rejection} is null if it does. */
-    private record Sized(
+    /**
+     * The result of checking a request against the balance. The request has its final amount, and {@code rejection} is null if that amount
+     * fits.
+     */
+    private record BalanceCheck(
             ValidRefundRequest request, @Nullable RejectionCode rejection) {}
 
-    private static Sized checkBalance(
+    private static BalanceCheck checkBalance(
             LockedPayment payment, ValidRefundRequest request, @Nullable Long alreadySentMinor) {
         if (alreadySentMinor != null) {
-            return new Sized(request.all() ? request.asAll(alreadySentMinor) : request, null);
+            return new BalanceCheck(request.all() ? request.asAll(alreadySentMinor) : request, null);
         }
-        return request.all() ? resolveAll(payment, request) : new Sized(request, balanceRejection(payment, request));
+        return request.all()
+                ? resolveAll(payment, request)
+                : new BalanceCheck(request, balanceRejection(payment, request));
     }
 
-    /** Works out the amount of a request for all that is left. A rejected one gets the seen or the captured amount, for its record. */
-    private static Sized resolveAll(LockedPayment payment, ValidRefundRequest request) {
+    /** Computes the amount of a request for the remaining balance. A rejected request is stored with the seen or the captured amount. */
+    private static BalanceCheck resolveAll(LockedPayment payment, ValidRefundRequest request) {
         PaymentsRecord row = payment.row();
         long captured = row.getCapturedMinor();
-        if (request.hasSeenOtherBalanceThan(StoredPayment.of(row).refundableMinor())) {
+        if (request.seenBalanceDiffersFrom(StoredPayment.of(row).refundableMinor())) {
             long seen = Objects.requireNonNull(request.seenRefundableMinor());
-            return new Sized(
+            return new BalanceCheck(
                     request.asAll(seen > 0 && seen < captured ? seen : captured), RejectionCode.BALANCE_CHANGED);
         }
 
         PaymentBooks books = payment.books();
-        if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row))) {
-            return new Sized(request.asAll(captured), RejectionCode.BALANCE_RESERVED);
+        if (RemainingBalance.mayIncrease(books, Disputes.isDisputed(row))) {
+            return new BalanceCheck(request.asAll(captured), RejectionCode.BALANCE_RESERVED);
         }
-        long left = allThatIsLeft(payment.sql, row, books);
+        long left = remainingBalanceMinor(payment.sql, row, books);
         return left == 0
-                ? new Sized(request.asAll(captured), RejectionCode.EXCEEDS_REFUNDABLE)
-                : new Sized(request.asAll(left), null);
+                ? new BalanceCheck(request.asAll(captured), RejectionCode.EXCEEDS_REFUNDABLE)
+                : new BalanceCheck(request.asAll(left), null);
     }
 
     /**
@@ -458,56 +493,58 @@ public final class RefundIntake {
      * @param payment null if it is not registered
      */
     private TransactionResult<IntakeResult> store(
-            DSLContext sql, @Nullable LockedPayment payment, ValidRefundRequest asked, Requester requester) {
+            DSLContext sql, @Nullable LockedPayment payment, ValidRefundRequest original, Requester requester) {
         if (payment == null) {
-            return rejectWithoutStoring(sql, asked, RejectionMessages.unknownPayment(sql, asked));
+            return rejectWithoutStoring(sql, original, RejectionMessages.unknownPayment(sql, original));
         }
 
-        Long alreadySentMinor = findAlreadySentMinor(sql, payment.row(), asked.key());
-        Sized sized = checkBalance(payment, asked, alreadySentMinor);
-        ValidRefundRequest request = sized.request();
-        Rejected unstored = findRejectionThatLeavesKeyFree(payment, sized);
+        Long alreadySentMinor = findAlreadySentMinor(sql, payment.row(), original.key());
+        BalanceCheck check = checkBalance(payment, original, alreadySentMinor);
+        ValidRefundRequest request = check.request();
+        Rejected unstored = findRejectionThatLeavesKeyFree(payment, check);
         if (unstored != null) {
             return rejectWithoutStoring(sql, request, unstored);
         }
 
         RefundJobsRecord row = newRow(request, payment, requester);
         if (!OperationKeys.tryToTake(sql, request.key())) {
-            return answerForTakenKey(payment, row, request);
+            return resultForTakenKey(payment, row, request);
         }
-        if (sized.rejection() != null) {
-            return storeRejection(payment, row, requester, sized.rejection());
+        if (check.rejection() != null) {
+            return storeRejection(payment, row, requester, check.rejection());
         }
 
         row.setSeenMinor(seenMinor(payment, request, requester));
         return storeAccepted(payment, row, request, requester, alreadySentMinor != null);
     }
 
-    private @Nullable Rejected findRejectionThatLeavesKeyFree(LockedPayment payment, Sized sized) {
+    private @Nullable Rejected findRejectionThatLeavesKeyFree(LockedPayment payment, BalanceCheck check) {
         PaymentsRecord row = payment.row();
-        Rejected invalid = RequestValidation.firstError(sized.request(), row, contracts.apply(row.getProvider()));
-        RejectionCode rejection = sized.rejection();
+        Rejected invalid = RequestValidation.firstError(check.request(), row, contracts.apply(row.getProvider()));
+        RejectionCode rejection = check.rejection();
         if (invalid != null) {
             return invalid;
         }
         if (rejection == null) {
-            return limits.rejectIfAloneOverLimit(sized.request());
+            return limits.rejectIfAmountExceedsLimit(check.request());
         }
 
         return rejection.isStoredAsFailedRefund()
                 ? null
                 : RejectionMessages.balanceUndecided(
-                        sized.request(), StoredPayment.of(row).refundableMinor());
+                        check.request(), StoredPayment.of(row).refundableMinor());
     }
 
-    /** If the key is stored already, returns that refund's answer or the key conflict instead of the rejection. */
+    /** If the key is stored already, returns that refund's result or the key conflict instead of the rejection. */
     private static TransactionResult<IntakeResult> rejectWithoutStoring(
             DSLContext sql, ValidRefundRequest request, Rejected rejection) {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), rejection));
     }
 
-    /** The request repeats a stored one, or its cancel has arrived first. It is then stored as cancelled. */
-    private static TransactionResult<IntakeResult> answerForTakenKey(
+    /**
+     * Handles a key that is already taken. Either the request is a retry, or its cancellation arrived first and it is stored as cancelled.
+     */
+    private static TransactionResult<IntakeResult> resultForTakenKey(
             LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request) {
         IntakeResult repeat = replayIfStored(payment.sql, request);
         if (repeat != null) {
@@ -515,7 +552,7 @@ public final class RefundIntake {
         }
 
         Transitions.insert(payment, row, TransitionCause.CANCELLED);
-        // If a send that the database has lost paid this key, operators get a case.
+        // If this key was paid by a send that the database has since lost, operators get a case.
         LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
         OrphanMatcher.matchByProviderKey(refund);
         return TransactionResult.commit(new AlreadyAccepted(refund.status()));
@@ -535,7 +572,10 @@ public final class RefundIntake {
                                 row, StoredPayment.of(payment.row()).refundableMinor()));
     }
 
-    /** The external money that a single request has seen: all of it if it knows the balance, and else the shop's declared history. */
+    /**
+     * Returns the external money that a single request has seen. A request that knows the balance has seen all of it. Otherwise the shop
+     * has seen only the earlier refunds that it declared.
+     */
     private static long seenMinor(LockedPayment payment, ValidRefundRequest request, Requester requester) {
         if (requester instanceof Requester.Shop && payment.canLoadRefundsAsSum()) {
             return 0;
@@ -598,24 +638,30 @@ public final class RefundIntake {
 
     private enum Approval {
         NOT_NEEDED,
-        /** With the request, or by an operator who may act alone. A later correction of the payment voids it. */
+        /**
+         * Approved together with the request, or by an operator within the {@link SingleOperatorLimits}. Correcting the payment voids the
+         * approval.
+         */
         GIVEN,
         AWAITED
     }
 
-    /** Also counts an operator's request against the limits for acting alone, and writes it to the audit log. */
+    /**
+     * Decides whether the refund needs an approval. Also counts an operator's request against the {@link SingleOperatorLimits}, and writes
+     * it to the audit log.
+     */
     private Approval decideApproval(
             LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request, Requester requester) {
         if (requester instanceof Requester.Operator(String name)) {
-            boolean isAlone = knowsOtherMoney(request, payment)
-                    && aloneLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
+            boolean isSelfApproved = knowsAboutOtherRefunds(request, payment)
+                    && singleOperatorLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
             audit(
                     payment,
                     row,
                     name,
-                    isAlone ? OperatorActions.Kind.REFUND_ALONE : OperatorActions.Kind.REQUEST_REFUND,
+                    isSelfApproved ? OperatorActions.Kind.REFUND_ALONE : OperatorActions.Kind.REQUEST_REFUND,
                     null);
-            return isAlone ? Approval.GIVEN : Approval.AWAITED;
+            return isSelfApproved ? Approval.GIVEN : Approval.AWAITED;
         }
 
         boolean isNeeded = requester.operatorName() != null
@@ -642,12 +688,17 @@ public final class RefundIntake {
     }
 
     /**
-     * Whether the requester knows what else has left the payment, which an approver would be shown. For example, a script that asks for
-     * 20.00 twice under two keys has not seen the first refund, so the second waits for an approver. Nor does a balance of zero tell what
-     * else was asked for, as when a dispute has taken all of the payment. And nobody knows it while a refund is in review: if 30.00 are
-     * stuck there and the customer calls, another 35.00 may be for the same thing.
+     * Whether the requester knows about the payment's other refunds and chargebacks, which an approver would see. If not, the request needs
+     * a second approval. This is false in three situations:
+     *
+     * <ul>
+     *   <li>Money has left and the request has no seen balance. For example, a script requests 20.00 twice under two keys.
+     *   <li>The amount exceeds the balance, for example because a dispute has taken the whole payment. A balance of zero does not reveal
+     *       what else was requested.
+     *   <li>Another refund is in manual review. If 30.00 is stuck there and the customer calls, a new 35.00 may be for the same thing.
+     * </ul>
      */
-    private static boolean knowsOtherMoney(ValidRefundRequest request, LockedPayment payment) {
+    private static boolean knowsAboutOtherRefunds(ValidRefundRequest request, LockedPayment payment) {
         long refundableMinor = StoredPayment.of(payment.row()).refundableMinor();
         return request.amount().minor() <= refundableMinor
                 && (request.seenRefundableMinor() != null
@@ -661,8 +712,8 @@ public final class RefundIntake {
             row.setWakeAt(row.getCreatedAt().plus(LockedRefund.WORKFLOW_HEAD_START));
             return;
         }
-        // Beside another open refund it queues, because only the dispatcher limits how many of one payment are in
-        // progress.
+        // If the payment has another open refund, use the queue. Only the dispatcher limits how many refunds of one
+        // payment run concurrently.
         if (admissions == null || payment.getReservedMinor() > 0) {
             return;
         }
@@ -683,8 +734,8 @@ public final class RefundIntake {
         row.setBatchId(requester instanceof Requester.Batch batch ? batch.id() : null);
         row.setLane(row.getBulk() && !(requester instanceof Requester.Operator) ? Lane.BULK : Lane.SINGLE);
 
-        // An operator may ask under the caller's key without knowing its metadata.
-        // The caller's own request is then a repeat.
+        // An operator may request a refund under the caller's key without knowing the caller's metadata. The caller's
+        // own request must then still count as a retry.
         boolean lacksCallersMetadata =
                 requester.operatorName() != null && request.extras().metadata().isEmpty();
         SentFields.store(row, request.extras(), contract.fields().sendsMetadata() && !lacksCallersMetadata);
@@ -728,12 +779,12 @@ public final class RefundIntake {
             return null;
         }
         boolean hasStoredId = stored.getPaymentId().equals(request.paymentId());
-        return answerForStoredKey(sql, stored, hasStoredId ? request : withStoredPaymentId(sql, request));
+        return resultForStoredKey(sql, stored, hasStoredId ? request : withStoredPaymentId(sql, request));
     }
 
     /**
-     * Whether the request repeats the refund that is stored under its key. After "all" has come to 70.00, both "all" and 70.00 do. But
-     * "all" does not repeat a request for 4.50, whose sender would take the payment for refunded.
+     * Whether the request is a retry of the refund stored under its key. If "all" resolved to 70.00, then both "all" and 70.00 are retries.
+     * But "all" is not a retry of a request for 4.50, because the caller would wrongly conclude that the whole payment was refunded.
      */
     public static boolean isRepeatOf(RefundJobsRecord stored, ValidRefundRequest request) {
         String hash = request.hash();
@@ -742,7 +793,7 @@ public final class RefundIntake {
         return isSameMoney && SentFields.areSame(stored, request.extras());
     }
 
-    private static IntakeResult answerForStoredKey(
+    private static IntakeResult resultForStoredKey(
             DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
         if (!isRepeatOf(stored, request)) {
             return RejectionMessages.conflict(stored, request);

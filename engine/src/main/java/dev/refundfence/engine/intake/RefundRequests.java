@@ -10,8 +10,8 @@ import dev.refundfence.refund.ValidRefundRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a refund request from HTTP, Temporal or the operators' web pages: registers the payment that it carries, and has
- * {@link RefundIntake} accept the refund. Idempotent. Thread-safe.
+ * The entry point for refund requests from HTTP, Temporal and the desk. Registers the payment if the request includes one, and then passes
+ * the request to {@link RefundIntake}. Idempotent.
  */
 public record RefundRequests(RefundIntake intake, Payments payments, Registrations registrations) {
 
@@ -20,15 +20,15 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         return new RefundRequests(intake.withoutWorkflowStart(), payments, registrations);
     }
 
-    /** See {@link RefundIntake#withoutActingAlone}. */
-    public RefundRequests withoutActingAlone() {
-        return new RefundRequests(intake.withoutActingAlone(), payments, registrations);
+    /** See {@link RefundIntake#alwaysRequiringApproval}. */
+    public RefundRequests alwaysRequiringApproval() {
+        return new RefundRequests(intake.alwaysRequiringApproval(), payments, registrations);
     }
 
     /**
-     * Like {@link RefundIntake#accept(ValidRefundRequest, Requester)}, but first registers the payment if the request carries one. That
-     * payment stays registered even if the refund is rejected. If the payment is already stored under another payment id, the refund refers
-     * to that id: see {@link Registrations#findOrRegister}.
+     * Like {@link RefundIntake#accept(ValidRefundRequest, Requester)}, but first registers the payment if the request includes one. That
+     * payment stays registered even if the refund is rejected. If the payment is already stored under another payment ID, the refund refers
+     * to that ID: see {@link Registrations#findOrRegister}.
      */
     public IntakeResult accept(ValidRefundRequest request, Requester requester) {
         if (request.payment() == null) {
@@ -47,32 +47,36 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         };
     }
 
-    private IntakeResult acceptForRegisteredPayment(ValidRefundRequest asked, Requester requester) {
+    private IntakeResult acceptForRegisteredPayment(ValidRefundRequest original, Requester requester) {
         IntakeResult.Accepted accepted =
-                requester instanceof Requester.Shop ? intake.tryToAccept(asked, sql -> {}) : null;
+                requester instanceof Requester.Shop ? intake.tryToAccept(original, sql -> {}) : null;
         if (accepted != null) {
             return accepted;
         }
         StoredPayment stored =
-                payments.find(asked.key().caller(), asked.paymentId()).orElse(null);
-        // The request may name the payment by its second id.
-        ValidRefundRequest request =
-                stored == null ? asked : asked.withPaymentId(stored.payment().paymentId());
-        // Another balance than the seen one is rejected for good even while the provider is down. Otherwise the
-        // request would be repeated until the first refund is cancelled, and then be paid.
-        IntakeResult.Rejected deferral = stored == null ? null : askProviderIfNeeded(request, stored);
-        if (stored != null && deferral != null && !request.hasSeenOtherBalanceThan(stored.refundableMinor())) {
+                payments.find(original.key().caller(), original.paymentId()).orElse(null);
+        // The request may identify the payment by its second ID.
+        ValidRefundRequest request = stored == null
+                ? original
+                : original.withPaymentId(stored.payment().paymentId());
+        // If the balance differs from the one that the caller saw, reject the request permanently, even while the
+        // provider is down. Otherwise the caller would retry until the first refund is cancelled, and the request would
+        // then be paid.
+        IntakeResult.Rejected deferral = stored == null ? null : refreshPaymentIfNeeded(request, stored);
+        if (stored != null && deferral != null && !request.seenBalanceDiffersFrom(stored.refundableMinor())) {
             return intake.reject(request, deferral);
         }
         return intake.accept(request, requester);
     }
 
     /**
-     * Brings the payment up to date before a new key gets a final answer that depends on the balance. For example, 40.00 were registered,
-     * and 100.00 are captured by now. Returns a rejection that leaves the key free if the balance is not known yet, and otherwise null.
+     * Refreshes the payment from its provider before a new key gets a final result that depends on the balance. For example, 40.00 was
+     * registered, but 100.00 has been captured by now.
+     *
+     * @return a rejection that leaves the key unused if the balance is not known yet; otherwise null
      */
-    private IntakeResult.@Nullable Rejected askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
-        boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
+    private IntakeResult.@Nullable Rejected refreshPaymentIfNeeded(ValidRefundRequest request, StoredPayment stored) {
+        boolean needsBalance = request.all() || request.seenBalanceDiffersFrom(stored.refundableMinor());
         boolean needsCapture = request.amount().minor() > stored.refundableMinor()
                 && registrations.showsCapturesAndRefunds(stored.payment());
         if (!(needsBalance || needsCapture) || stored.payment().isMovedAway() || intake.exists(request.key())) {
@@ -81,18 +85,18 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         try {
             FoundPayment found = registrations.findFurtherCapture(stored.payment());
             // The refunds are read too, because one of them may be this request, sent before a restore.
-            CaughtUp caughtUp = registrations.catchUp(stored.payment(), found, true);
-            return request.all() && registrations.mayHaveUnlistedReturn(stored, caughtUp)
+            RefreshResult refreshed = registrations.refresh(stored.payment(), found, true);
+            return request.all() && registrations.mayHaveUnlistedReturn(stored, refreshed)
                     ? new IntakeResult.Rejected(
                             RejectionCode.BALANCE_RESERVED,
-                            "all: what is left of the payment is not known yet, because another refund may have come back;"
-                                    + " nothing was stored: ask again later with the same key")
+                            "all: the refundable balance is not known yet, because another refund may have been returned."
+                                    + " Nothing was stored. Retry later with the same key")
                     : null;
         } catch (RegistrationResult.RejectedException rejected) {
             return rejected.isUnanswered()
                     ? new IntakeResult.Rejected(
                             RejectionCode.PROVIDER_UNAVAILABLE,
-                            rejected.toAnswer().message())
+                            rejected.toResult().message())
                     : null;
         }
     }

@@ -12,7 +12,7 @@ public sealed interface RegistrationResult {
     /** The payment was already registered, and has been updated with whatever was new in the request. */
     record AlreadyRegistered(StoredPayment payment) implements RegistrationResult {}
 
-    /** Nothing was stored or changed. {@code message} names the field and the fix, for the caller. */
+    /** Nothing was stored or changed. {@code message} identifies the field and the fix, for the caller. */
     record Rejected(RejectionCode code, String message) implements RegistrationResult {}
 
     /** Aborts a registration and rolls its transaction back. {@link #catchingRejection} turns it into a {@link Rejected}. */
@@ -32,18 +32,18 @@ public sealed interface RegistrationResult {
             this.isSellerDisconnected = isSellerDisconnected;
         }
 
-        // Not "unavailable": one seller would then hold up a batch's check, and a mistyped one would be retried for
-        // ever.
+        // The code is not provider_unavailable, because one disconnected seller would then block a whole batch check,
+        // and a mistyped seller would be retried forever.
         static RejectedException ofDisconnectedSeller(String message) {
             return new RejectedException(RejectionCode.PAYMENT_UNKNOWN, message, true);
         }
 
-        /** Whether the provider could not be asked about the payment, and may answer later. */
+        /** Whether the payment could not be fetched from the provider, but a later try may succeed. */
         boolean isUnanswered() {
             return code == RejectionCode.PROVIDER_UNAVAILABLE || isSellerDisconnected;
         }
 
-        public Rejected toAnswer() {
+        public Rejected toResult() {
             return new Rejected(code, String.valueOf(getMessage()));
         }
     }
@@ -52,7 +52,7 @@ public sealed interface RegistrationResult {
         try {
             return registration.get();
         } catch (RejectedException rejected) {
-            return rejected.toAnswer();
+            return rejected.toResult();
         }
     }
 }

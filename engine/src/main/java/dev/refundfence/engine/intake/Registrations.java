@@ -44,13 +44,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates and registers callers' payments, for HTTP and Temporal alike. The provider is asked only for a missing amount, for the canonical
- * form of its payment id, to verify a seller, and to verify refunds that the caller declares as already made by another system ("earlier
- * refunds").
- * No lock or database connection is held meanwhile.
+ * Validates and registers callers' payments, for both HTTP and Temporal.
  *
- * <p>Every method is idempotent, also after a {@link CommitUnknownException}. A repeat succeeds even if the configured account has changed.
- * Thread-safe.
+ * <p>The provider is called only to fetch a missing amount, to resolve a payment ID to its canonical form, to verify a seller, or to verify
+ * the earlier refunds that the caller declares. No lock or database connection is held during those calls.
+ *
+ * <p>Every method is idempotent, even after a {@link CommitUnknownException}. A retry succeeds even if the configured account has changed.
  */
 public final class Registrations {
 
@@ -83,17 +82,17 @@ public final class Registrations {
         this.auditLog = new OperatorActions(transactions);
     }
 
-    /** Registers the payment under the request's id. If it is already registered, updates it: see {@link PaymentIntake#register}. */
+    /** Registers the payment under the request's ID. If it is already registered, updates it: see {@link PaymentIntake#register}. */
     public RegistrationResult register(ValidPaymentRequest request) {
         return RegistrationResult.catchingRejection(() -> register(request, false, null));
     }
 
     /**
-     * Like {@link #register}, but a request that has only the provider's id finds the payment under any id. Example: the caller has
-     * registered Stripe's pi_1 as order-7, and later requests a refund of pi_1. Two ids of the caller's own, such as order-7 and order-8,
-     * conflict.
+     * Like {@link #register}, but a request that has only the provider's ID finds the payment under any ID. For example, the caller has
+     * registered Stripe's pi_1 as order-7, and later requests a refund of pi_1. Using two of the caller's own IDs for one payment, such as
+     * order-7 and order-8, is a conflict.
      *
-     * @param requestKey the key of the refund request that carries the payment
+     * @param requestKey the key of the refund request that includes the payment
      */
     public RegistrationResult findOrRegister(ValidPaymentRequest request, OperationKey requestKey) {
         return RegistrationResult.catchingRejection(() -> register(request, true, requestKey));
@@ -103,8 +102,8 @@ public final class Registrations {
             ValidPaymentRequest request, boolean matchByProviderId, @Nullable OperationKey requestKey) {
         StoredPayment stored =
                 findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
-        // Answer a repeated request from the database. The exception is the public register() without an amount, which
-        // asks the provider again, because more may have been captured by now.
+        // Serve a retry from the database. The exception is the public register() without an amount, which calls the
+        // provider again, because more may have been captured by now.
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
                 && !isCallersFirstRegistration(request, stored)
@@ -134,15 +133,15 @@ public final class Registrations {
                 : registerWithEarlierRefunds(payment, request.earlierRefunds(), requestKey);
     }
 
-    /** Whether the request brings the caller's own id, or its own word for what only a file has claimed. */
+    /** Whether the request supplies the caller's own ID for the first time, or supplies fields that so far came only from a file. */
     private static boolean isCallersFirstRegistration(ValidPaymentRequest request, StoredPayment stored) {
         return (hasCallerChosenId(request) && !stored.hasId(request.paymentId()))
-                || (stored.fileClaims().any() && request.captured() != null);
+                || (stored.fieldsFromFile().any() && request.captured() != null);
     }
 
     /**
-     * Rejects a payment that the provider does not show in its seller's account. If the provider is busy or does not answer, the payment
-     * passes, so that an outage stops no registration. The read before each send then stops a wrong seller's refund.
+     * Rejects a payment that does not exist in its seller's account. If the provider is busy or unavailable, the payment is accepted, so
+     * that an outage does not block registrations. The read before each send still stops a refund that has the wrong seller.
      */
     private void requireSellerOwns(Payment payment) {
         String seller = payment.seller();
@@ -154,17 +153,17 @@ public final class Registrations {
         try {
             withinReadQuota(at.provider(), 1, () -> Optional.ofNullable(findEvenIfUnpaid(ref, SHARE_OF_RATE_LIMIT)));
         } catch (RejectedException rejected) {
-            if (rejected.toAnswer().code() != RejectionCode.PROVIDER_UNAVAILABLE) {
+            if (rejected.toResult().code() != RejectionCode.PROVIDER_UNAVAILABLE) {
                 throw rejected;
             }
         }
     }
 
     /**
-     * The payment with the ids under which it is or will be stored.
+     * Returns the payment with the IDs under which it is, or will be, stored.
      *
-     * @param stored its row; null if none was found yet
-     * @param found what its provider shows; null if that was not asked
+     * @param stored the stored payment; null if none has been found yet
+     * @param found the payment as its provider returned it; null if the provider was not called
      */
     Payment withStoredId(
             KnownPayments known,
@@ -205,7 +204,8 @@ public final class Registrations {
         return !request.paymentId().equals(request.providerRef().providerPaymentId());
     }
 
-    // If the request names no merchant account, it matches the stored one, even if another account is configured now.
+    // If the request specifies no merchant account, it matches the stored one, even if another account is configured
+    // now.
     boolean addsNothingToStored(ValidPaymentRequest request, Payment stored) {
         ValidPaymentRequest.ProviderRef ref = request.providerRef();
         String account =
@@ -243,33 +243,33 @@ public final class Registrations {
                 .toList();
         PaymentReader.Fetched fetched = fetchOrReject(payment, ids);
         var shown = (PaymentRead.Described) fetched.result().read();
-        RegistrationResult answer = intake.register(
+        RegistrationResult result = intake.register(
                 payment,
                 new DeclaredHistory(refunds, contract, shown, fetched.result().refunds(), requestKey));
-        if (answer instanceof RegistrationResult.Rejected) {
-            return answer;
+        if (result instanceof RegistrationResult.Rejected) {
+            return result;
         }
         // Also store the refunds and disputes that the provider shows and the caller has not declared.
         reader.store(fetched);
-        return withCurrentBalance(answer, payment);
+        return withCurrentBalance(result, payment);
     }
 
-    /** Whether {@link #lookUpAndRegister} can ask this provider. Adyen, for example, has no request that shows a payment. */
+    /** Whether {@link #lookUpAndRegister} works for this provider. Adyen, for example, has no API to fetch a payment. */
     public boolean canLookUp(String provider) {
         ProviderGateway gateway = providers.find(provider);
         return gateway != null && gateway.contract().capabilities().readsPayment();
     }
 
     /**
-     * As {@link #findOrRegister}, for an operator who is about to decide on a refund. Example: the operator enters the Stripe charge ch_1,
-     * which the caller never registered. Stripe shows its payment pi_1 with 100.00 captured and 30.00 refunded, so pi_1 is registered with
-     * 70.00 refundable.
+     * Like {@link #findOrRegister}, for an operator who is about to refund a payment. For example, the operator enters the Stripe charge
+     * ch_1, which the caller never registered. Stripe returns its payment pi_1 with 100.00 captured and 30.00 refunded, so pi_1 is
+     * registered with 70.00 refundable.
      *
-     * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers. A
-     * registered payment keeps its caller and its id, and is rejected if the operator may not see that caller ({@link VisibleCallers}). Each
-     * call that the provider answers is recorded in the audit log.
+     * <p>This always fetches the payment, and stores its refunds, disputes and further captures. Nothing is stored unless the provider
+     * responds, and every successful fetch is written to the audit log. A registered payment keeps its caller and its ID. It is rejected if
+     * the operator may not see that caller ({@link VisibleCallers}).
      *
-     * @param request without an amount or earlier refunds
+     * @param request must have no amount and no earlier refunds
      */
     public RegistrationResult lookUpAndRegister(ValidPaymentRequest request, String operator) {
         return RegistrationResult.catchingRejection(() -> {
@@ -291,12 +291,12 @@ public final class Registrations {
                             payment.caller().value(), null, payment.paymentId(), payment.captured()),
                     payment.caller() + ", " + ref.provider() + " " + ref.providerPaymentId(),
                     null));
-            RegistrationResult answer = intake.registerAsShown(payment);
-            if (answer instanceof RegistrationResult.Rejected) {
-                return answer;
+            RegistrationResult result = intake.registerFromProvider(payment);
+            if (result instanceof RegistrationResult.Rejected) {
+                return result;
             }
             reader.storeWithDiscrepancies(fetched);
-            return withCurrentBalance(answer, payment);
+            return withCurrentBalance(result, payment);
         });
     }
 
@@ -313,7 +313,10 @@ public final class Registrations {
                 : known;
     }
 
-    /** The provider's answer, which is not stored yet. Throws a {@link RejectedException} if it does not show the payment. */
+    /**
+     * Fetches the payment from its provider without storing the result. Throws a {@link RejectedException} if the provider does not return
+     * it.
+     */
     PaymentReader.Fetched fetchOrReject(Payment payment, List<String> furtherRefundIds) {
         String providerName = payment.providerRef().provider();
         PaymentReader.Fetched fetched = withinReadQuota(
@@ -326,10 +329,10 @@ public final class Registrations {
         return fetched;
     }
 
-    private RegistrationResult withCurrentBalance(RegistrationResult answer, Payment payment) {
+    private RegistrationResult withCurrentBalance(RegistrationResult result, Payment payment) {
         StoredPayment stored =
                 payments.find(payment.caller(), payment.paymentId()).orElseThrow();
-        return answer instanceof RegistrationResult.AlreadyRegistered
+        return result instanceof RegistrationResult.AlreadyRegistered
                 ? new RegistrationResult.AlreadyRegistered(stored)
                 : new RegistrationResult.Registered(stored);
     }
@@ -352,7 +355,7 @@ public final class Registrations {
     }
 
     /**
-     * Whether the provider shows this payment's captured amount and its single refunds, so that {@link #catchUp} can find a further
+     * Whether the provider shows this payment's captured amount and its individual refunds, so that {@link #refresh} can find a further
      * capture.
      */
     boolean showsCapturesAndRefunds(Payment stored) {
@@ -362,13 +365,16 @@ public final class Registrations {
                 && gateway.contract().capabilities().readsPayment();
     }
 
-    /** Whether the provider can show a payment's refunds. Our ledger can, although it shows no payment. */
+    /** Whether the provider can list a payment's refunds. Our ledger can, even though it cannot return the payment itself. */
     boolean canReadRefunds(String provider) {
         ProviderGateway gateway = providers.find(provider);
         return gateway != null && gateway.contract().canReadRefundsOfPayment();
     }
 
-    /** The provider's answer for {@link #catchUp}; null if it cannot show a further capture. Throws a {@link RejectedException}. */
+    /**
+     * Fetches the payment for {@link #refresh}. Returns null if the provider cannot show further captures. Throws a
+     * {@link RejectedException} if the fetch fails.
+     */
     @Nullable
     FoundPayment findFurtherCapture(Payment stored) {
         Payment.ProviderRef at = stored.providerRef();
@@ -379,30 +385,34 @@ public final class Registrations {
     }
 
     /**
-     * Brings a registered payment up to date, as far as its provider can be asked. Throws a
-     * {@link RejectedException} if the provider does not show the payment.
+     * Refreshes a registered payment from its provider, as far as the provider's API allows.
      *
-     * @param found what the provider has just shown, whose further capture is stored; null if it was not asked
-     * @param withRefunds whether to read and store the payment's refunds and disputes too
+     * @param found the payment as the provider just returned it, from which a further capture is stored; null if the provider was not
+     *     called
+     * @param withRefunds whether to also fetch and store the payment's refunds and disputes
+     * @throws RejectedException if the provider does not return the payment
      */
-    CaughtUp catchUp(Payment stored, @Nullable FoundPayment found, boolean withRefunds) {
+    RefreshResult refresh(Payment stored, @Nullable FoundPayment found, boolean withRefunds) {
         Payment current =
                 found != null && showsCapturesAndRefunds(stored) ? withHigherCapture(stored, found.captured()) : stored;
         boolean hasFurtherCapture = !current.equals(stored);
         if (hasFurtherCapture) {
-            intake.registerAsShown(current);
+            intake.registerFromProvider(current);
         }
         boolean isRead = withRefunds && canLookUp(stored.providerRef().provider());
         Long foundTotalMinor = found == null ? null : found.refundedMinor();
         if (!isRead) {
-            return new CaughtUp(hasFurtherCapture, foundTotalMinor);
+            return new RefreshResult(hasFurtherCapture, foundTotalMinor);
         }
         PaymentReader.Fetched fetched = fetchOrReject(current, List.of());
         reader.storeWithDiscrepancies(fetched);
-        return new CaughtUp(true, newestTotal(fetched.result(), foundTotalMinor));
+        return new RefreshResult(true, newestTotal(fetched.result(), foundTotalMinor));
     }
 
-    /** The provider's refunded total; null if it has shown none. A hint of zero is no total, and only asks for another read. */
+    /**
+     * Returns the provider's refunded total, or null if it gave none. A hint with an amount of zero is not a total; it only requests
+     * another read.
+     */
     private static @Nullable Long newestTotal(ProviderGateway.PaymentResult result, @Nullable Long earlierMinor) {
         if (result.refundedMinor() != null) {
             return result.refundedMinor();
@@ -417,11 +427,11 @@ public final class Registrations {
     }
 
     /**
-     * Whether a refund may have come back that the provider's list does not show yet. For example, 25.00 of 100.00 have just succeeded, and
-     * the provider's total says that nothing is refunded. False if no refund is {@linkplain #maxAgeOfRecentRefund recent}.
+     * Whether a refund may have been returned without the provider's list showing it yet. For example, a refund of 25.00 has just
+     * succeeded, but the provider's total says that nothing is refunded. False if no refund is {@linkplain #maxAgeOfRecentRefund recent}.
      */
-    boolean mayHaveUnlistedReturn(StoredPayment stored, CaughtUp caughtUp) {
-        Long totalMinor = caughtUp.totalMinor();
+    boolean mayHaveUnlistedReturn(StoredPayment stored, RefreshResult refreshed) {
+        Long totalMinor = refreshed.totalMinor();
         Payment payment = stored.payment();
         return totalMinor != null
                 && showsCapturesAndRefunds(payment)
@@ -441,8 +451,9 @@ public final class Registrations {
     }
 
     /**
-     * For how long after a payment's newest refund a total below its refunds leaves the balance undecided, whether or not the payment is
-     * registered. The limit, a day for the shipped providers, keeps a total that never agrees from stopping requests for ever.
+     * How long a refund counts as recent. While a payment has a recent refund, a provider total below the sum of its refunds means that the
+     * balance is not known yet. The limit (one day for the built-in providers) prevents a total that never matches from blocking requests
+     * forever.
      */
     private Duration maxAgeOfRecentRefund(String provider) {
         return providers.get(provider).contract().timeLimits().unknownFor();
@@ -452,7 +463,10 @@ public final class Registrations {
         return resolvePayment(request, findIfNeeded(request));
     }
 
-    /** Asks the provider if the request has no amount, or an alias such as a charge id. Null if the provider need not or cannot be asked. */
+    /**
+     * Fetches the payment if the request has no amount, or uses an alias such as a charge ID. Returns null if that is unnecessary or
+     * impossible.
+     */
     private @Nullable FoundPayment findIfNeeded(ValidPaymentRequest request) {
         ValidPaymentRequest.ProviderRef ref = request.providerRef();
         boolean isNeeded = requireGateway(ref).isOtherFormOfId(ref.providerPaymentId()) || request.captured() == null;
@@ -464,7 +478,7 @@ public final class Registrations {
                 .orElse(null);
     }
 
-    /** Validates the payment. The provider's id and amount, if {@code found}, replace the request's. */
+    /** Validates the payment. The provider's ID and amount, if {@code found}, replace the request's. */
     private Payment resolvePayment(ValidPaymentRequest request, @Nullable FoundPayment found) {
         String providerName = request.providerRef().provider();
         ProviderGateway gateway = requireGateway(request.providerRef());
@@ -473,7 +487,7 @@ public final class Registrations {
         if (captured == null) {
             throw new RejectedException(
                     RejectionCode.BODY_INVALID,
-                    "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
+                    "captured_minor and currency are required, because they cannot be fetched from " + providerName);
         }
         try {
             gateway.requirePaymentId(id);
@@ -494,15 +508,15 @@ public final class Registrations {
         if (gateway == null) {
             throw new RejectedException(
                     RejectionCode.PROVIDER_UNKNOWN,
-                    "provider: " + ref.provider() + " is not configured; use one of "
+                    "provider: " + ref.provider() + " is not configured. Use one of: "
                             + String.join(", ", new TreeSet<>(providers.names())));
         }
         if (ref.account() != null && !ref.account().equals(gateway.account())) {
-            // Refunds of a payment of another account would wait for ever, because no worker could send them.
+            // Refunds of a payment of another account would wait forever, because no worker could send them.
             throw new RejectedException(
                     RejectionCode.PROVIDER_UNKNOWN,
-                    "provider_account: the only account at " + ref.provider() + " that is configured here is "
-                            + gateway.account() + "; name that one, or leave the field out");
+                    "provider_account: the only account configured for " + ref.provider() + " is " + gateway.account()
+                            + ". Use that account, or omit the field");
         }
         if (ref.seller() != null) {
             requireValidSeller(ref.provider(), gateway, ref.seller());
@@ -513,7 +527,8 @@ public final class Registrations {
     private static void requireValidSeller(String providerName, ProviderGateway gateway, String seller) {
         if (!gateway.supportsSellers()) {
             throw new RejectedException(
-                    RejectionCode.BODY_INVALID, "seller: " + providerName + " has no sellers; leave the field out");
+                    RejectionCode.BODY_INVALID,
+                    "seller: " + providerName + " does not support sellers. Omit the field");
         }
         try {
             gateway.requireSeller(seller);
@@ -528,7 +543,7 @@ public final class Registrations {
             throw new RejectedException(
                     RejectionCode.CURRENCY_INVALID,
                     "currency: " + currency
-                            + " is not money, or was withdrawn before 2019; use the currency that the provider shows for the payment");
+                            + " is not a payment currency, or was withdrawn before 2019. Use the currency that the provider shows for the payment");
         }
         String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
@@ -536,7 +551,10 @@ public final class Registrations {
         }
     }
 
-    /** Asks the provider, after one request was reserved in that share of the rate limit. Null if the provider finds no payment by its id alone. */
+    /**
+     * Fetches the payment. One request must already be reserved in that share of the rate limit. Returns null if the provider cannot find
+     * payments by ID alone.
+     */
     @Nullable
     FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref, double share) {
         FoundPayment found = findEvenIfUnpaid(ref, share);
@@ -601,7 +619,7 @@ public final class Registrations {
         }
     }
 
-    /** In requests a second. */
+    /** Returns the limit in requests per second. */
     private double currentRateLimit(String providerName) {
         ProviderControls.ProviderControl control = controls.get(providerName);
         return control.slowdown().rate(Objects.requireNonNull(providers.requestsPerSecond(control)));
@@ -610,46 +628,48 @@ public final class Registrations {
     static RejectedException rejectionOfUnpaidPayment() {
         return new RejectedException(
                 RejectionCode.PAYMENT_UNKNOWN,
-                "provider_payment_id: the provider shows this payment as unpaid, voided or failed; if the customer has paid, give that payment's id");
+                "provider_payment_id: the provider shows this payment as unpaid, voided or failed. If the customer has paid, use the ID of the successful payment");
     }
 
     private static RejectedException rejectionWhileBusy(String providerName) {
-        return providerUnavailable(providerName, "its rate limit allows no request now", "");
+        return providerUnavailable(providerName, "rate limit reached", "");
     }
 
     private static RejectedException rejectionForFailedRead(String providerName, @Nullable String seller, NotSent why) {
         if (why.reason() == StopReason.SELLER_DISCONNECTED) {
             return RejectedException.ofDisconnectedSeller("seller: " + seller + " is not connected at " + providerName
-                    + ", or the API key lacks its permissions for sellers' accounts;"
-                    + " correct the seller or the key, or repeat this when the seller has connected again");
+                    + ", or the API key has no permission for sellers' accounts."
+                    + " Check the seller and the API key, or retry after the seller has reconnected");
         }
         if (seller != null && why.reason() == StopReason.PAYMENT_NOT_FOUND) {
             return new RejectedException(
                     RejectionCode.PAYMENT_UNKNOWN,
-                    "seller: " + seller + " has no payment of this provider_payment_id at " + providerName
-                            + "; name the seller on whose account it was made, and none for a payment on your own account");
+                    "seller: " + seller + " has no payment with this provider_payment_id at " + providerName
+                            + ". Specify the seller whose account holds the payment, or omit seller for a payment on your own account");
         }
         String settings = "refunds.providers." + providerName;
         if (why.reason() == StopReason.CREDENTIALS_REJECTED) {
             return new RejectedException(
                     RejectionCode.PROVIDER_UNAVAILABLE,
-                    providerName + " has rejected our credentials (" + why.why()
+                    providerName + " rejected the configured credentials (" + why.why()
                             + "), so nothing was stored. An administrator must" + " correct them under " + settings
-                            + "; then repeat the same request");
+                            + ". Then retry the same request");
         }
         return SendRules.consequence(why.reason()).effect().isTemporary()
                 ? providerUnavailable(
-                        providerName, why.why(), ". If it has never answered, check " + settings + ".base-url")
+                        providerName,
+                        why.why(),
+                        ". If the provider has never responded, check " + settings + ".base-url")
                 : new RejectedException(
                         RejectionCode.PAYMENT_UNKNOWN,
-                        "provider_payment_id: " + providerName + " shows no refundable payment of this id (" + why.why()
-                                + "); check the id, and that it is of the configured account");
+                        "provider_payment_id: " + providerName + " has no refundable payment with this ID (" + why.why()
+                                + "). Check the ID, and check that the payment belongs to the configured account");
     }
 
     private static RejectedException providerUnavailable(String providerName, String why, String advice) {
         return new RejectedException(
                 RejectionCode.PROVIDER_UNAVAILABLE,
-                providerName + " must be asked about the payment, and has not answered (" + why
-                        + "); nothing was stored: repeat the same request in a moment" + advice);
+                "could not fetch the payment from " + providerName + " (" + why
+                        + "). Nothing was stored, so retry the same request in a moment" + advice);
     }
 }

@@ -34,31 +34,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the callers' refund requests that were rejected and stored no refund, because their customers may still be owed the money.
+ * Records refund requests that were rejected without storing a refund, because the customers may still be owed the money.
  *
- * <p>A request is listed until a refund or a tombstone takes its key ({@link OperationKeys}). The queries check that, so accepting a refund
- * never touches this table. Lists have only the {@link VisibleCallers}.
+ * <p>A request stays listed until a refund or a tombstone takes its key ({@link OperationKeys}). The queries check for that, so accepting a
+ * refund never touches this table. Lists include only the {@link VisibleCallers}.
  *
- * <p>Two limits bound a flood, and the oldest requests are kept. For example, a loop that retries one payment under new keys takes 25 rows,
- * and 10,000 unknown payments hide neither a wrong currency nor another caller's requests. Concurrent requests can exceed a limit by a few
- * rows.
+ * <p>Two limits protect the table from a flood of requests, and the oldest requests are the ones kept. For example, a loop that retries one
+ * payment under new keys fills only 25 rows. Likewise, 10,000 requests for unknown payments do not crowd out a request with the wrong
+ * currency, or another caller's requests. Concurrent requests can exceed a limit by a few rows.
  */
 public final class RejectedRequests {
 
-    /** The most requests that are recorded for one caller and error code. */
+    /** The maximum number of requests recorded for one caller and error code. */
     public static final int MAX_PER_CODE = 500;
 
-    /** The most of those that name the same payment. */
+    /** The maximum number of requests recorded for one caller, error code and payment. */
     public static final int MAX_PER_PAYMENT = 25;
 
-    /** The most requests that a list or a search returns. */
+    /** The maximum number of requests that a list or a search returns. */
     public static final int PAGE_SIZE = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(RejectedRequests.class);
     private static final Pattern ORDER_NUMBER = Pattern.compile("#?(\\d+)");
     private static final Rejected KEY_CANCELLED = new Rejected(
             RejectionCode.OPERATION_KEY_CANCELLED,
-            "operation_key: it was cancelled, and nothing is ever paid under it; stop retrying this request");
+            "operation_key: this key was cancelled, so no refund will ever be paid under it. Do not retry this request");
 
     private static final Condition HAS_SAME_KEY = OPERATION_KEYS
             .CALLER
@@ -74,12 +74,12 @@ public final class RejectedRequests {
     }
 
     /**
-     * The latest rejection of one key.
+     * The latest rejection of one operation key.
      *
-     * @param paymentId null if the request had no valid one
-     * @param amount null if the request had no valid one, or was for all that is left
+     * @param paymentId null if the request had no valid payment ID
+     * @param amount null if the request had no valid amount, or was for the remaining balance
      * @param code the {@link RejectionCode} in lower case
-     * @param message in English; names the field and the fix
+     * @param message the error message in English, which identifies the field and the fix
      */
     public record RejectedRequest(
             String caller,
@@ -140,7 +140,10 @@ public final class RejectedRequests {
                 return TransactionResult.rollBack(takenKey.value1() == null ? KEY_CANCELLED : rejection);
             }
             if (!hasRoomFor(sql, row)) {
-                LOG.warn("{}: request {} is rejected, and the list of such requests is full", row.getCode(), key);
+                LOG.warn(
+                        "{}: request {} was rejected, and was not recorded because the list of rejected requests is full",
+                        row.getCode(),
+                        key);
                 return TransactionResult.rollBack(rejection);
             }
             insertOrUpdate(sql, row);
@@ -189,7 +192,7 @@ public final class RejectedRequests {
                         REJECTED_REQUESTS.CALLER,
                         REJECTED_REQUESTS.CODE,
                         DSL.count().as(requests),
-                        // Zero for the requests without a payment id, which have no limit of their own.
+                        // Zero for the requests without a payment ID, which have no limit of their own.
                         DSL.count(REJECTED_REQUESTS.PAYMENT_ID).as(ofPayment),
                         DSL.min(REJECTED_REQUESTS.OPERATION_KEY).as(anyKey),
                         DSL.min(REJECTED_REQUESTS.FIRST_REJECTED_AT).as(since))
@@ -224,13 +227,16 @@ public final class RejectedRequests {
         return value.isEmpty() ? DSL.noCondition() : column.eq(value);
     }
 
-    /** The requests that name a payment by one of its ids. */
+    /** Returns the requests that refer to a payment by any of its IDs. */
     public List<RejectedRequest> ofPayment(String caller, Collection<String> paymentIds) {
         Condition filter = REJECTED_REQUESTS.CALLER.eq(caller).and(REJECTED_REQUESTS.PAYMENT_ID.in(paymentIds));
         return transactions.read(sql -> fetch(sql, filter, 0));
     }
 
-    /** The requests whose key or payment id is this text in any case, or ends in this number, as order-1001 does for #1001. */
+    /**
+     * Returns the requests whose key or payment ID equals this text, ignoring case. A number also matches the end of an ID, so #1001 finds
+     * order-1001.
+     */
     public List<RejectedRequest> search(String text) {
         Condition filter =
                 matches(REJECTED_REQUESTS.OPERATION_KEY, text).or(matches(REJECTED_REQUESTS.PAYMENT_ID, text));

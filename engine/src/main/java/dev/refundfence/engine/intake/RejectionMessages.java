@@ -14,12 +14,12 @@ import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import org.jooq.DSLContext;
 
-/** Explains rejected refund requests with the values that the caller needs. The messages hold no reason or metadata, so they may be logged. */
+/** Builds the error messages for rejected refund requests. They never include a refund's reason or metadata, so they are safe to log. */
 public final class RejectionMessages {
 
-    private static final int MAX_REFUNDS_NAMED = 5;
+    private static final int MAX_REFUNDS_LISTED = 5;
     private static final String ADVICE_AFTER_BALANCE_CHANGED =
-            "read the payment, and ask with a new key only if none of its refunds is this one";
+            "Check the payment's refunds, and retry with a new key only if this refund is not among them";
 
     private RejectionMessages() {}
 
@@ -29,35 +29,39 @@ public final class RejectionMessages {
                 RejectionCode.PAYMENT_UNKNOWN,
                 "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
                         + (ownId == null
-                                ? "; register it first, with any earlier refunds, or send it along as payment"
-                                : ". That is the provider's id of your payment " + ownId + "; send " + ownId
+                                ? "; register it first, with any earlier refunds, or include it in the request's payment field"
+                                : ". That is the provider's ID for your payment " + ownId + ". Send " + ownId
                                         + " instead"));
     }
 
-    /** {@code leftMinor} is the balance at the first rejection, so that a repeated request gets the same response. */
-    static Rejected exceedsRefundable(RefundJobsRecord rejected, long leftMinor) {
+    /** {@code refundableMinor} is the balance at the first rejection, so that a repeated request gets the same response. */
+    static Rejected exceedsRefundable(RefundJobsRecord rejected, long refundableMinor) {
         String message = PaymentTables.asksForAll(rejected)
-                ? "all: nothing was left of the payment"
+                ? "all: the payment's refundable balance was zero"
                 : "amount_minor: you requested " + Jobs.amount(rejected) + ", but "
-                        + (leftMinor == 0
-                                ? "nothing was left of the payment"
-                                : "only " + new Money(leftMinor, rejected.getCurrency())
-                                        + " was left of the payment. A smaller refund needs a new key");
-        return new Rejected(RejectionCode.EXCEEDS_REFUNDABLE, message, leftMinor);
+                        + (refundableMinor == 0
+                                ? "the payment's refundable balance was zero"
+                                : "the payment's refundable balance was only "
+                                        + new Money(refundableMinor, rejected.getCurrency())
+                                        + ". To refund a smaller amount, use a new key");
+        return new Rejected(RejectionCode.EXCEEDS_REFUNDABLE, message, refundableMinor);
     }
 
-    static Rejected balanceUndecided(ValidRefundRequest request, long leftMinor) {
+    static Rejected balanceUndecided(ValidRefundRequest request, long refundableMinor) {
         String problem = request.all()
-                ? "all: what is left of the payment is not known yet, because another refund is open, may have come back, or is"
+                ? "all: the refundable balance is not known yet, because another refund is open, may have been returned, or is"
                 : "amount_minor: you requested " + request.amount() + ", but only "
-                        + new Money(leftMinor, request.amount().currency())
-                        + " is left of the payment for now, because another refund awaits an approval or a review, or is";
+                        + new Money(refundableMinor, request.amount().currency())
+                        + " is refundable right now, because another refund is awaiting approval or review, or is";
         return new Rejected(
                 RejectionCode.BALANCE_RESERVED,
-                problem + " reported and not confirmed; nothing was stored: ask again later with the same key");
+                problem + " not yet confirmed by the provider. Nothing was stored. Retry later with the same key");
     }
 
-    /** The first response to a request that has seen another balance. It names the true balance, and what has lowered it. */
+    /**
+     * The first response to a request whose {@code seen_refundable_minor} is out of date. It gives the current balance and what has lowered
+     * it.
+     */
     static Rejected balanceChanged(LockedPayment payment) {
         StoredPayment stored = StoredPayment.of(payment.row());
         String currency = stored.payment().captured().currency();
@@ -70,25 +74,26 @@ public final class RejectionMessages {
         return new Rejected(
                 RejectionCode.BALANCE_CHANGED,
                 "seen_refundable_minor: " + new Money(stored.refundableMinor(), currency)
-                        + " is refundable now; the newest refunds: "
+                        + " is refundable now. Latest refunds: "
                         + (refunds.isEmpty()
                                 ? "none"
-                                : String.join(", ", refunds.subList(0, Math.min(refunds.size(), MAX_REFUNDS_NAMED))))
-                        + "; given back in other ways: " + new Money(stored.externalMinor(), currency)
-                        + "; " + ADVICE_AFTER_BALANCE_CHANGED);
+                                : String.join(", ", refunds.subList(0, Math.min(refunds.size(), MAX_REFUNDS_LISTED))))
+                        + ". External refunds, chargebacks and manual payouts: "
+                        + new Money(stored.externalMinor(), currency)
+                        + ". " + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
     static Rejected balanceChangedEarlier() {
         return new Rejected(
                 RejectionCode.BALANCE_CHANGED,
-                "seen_refundable_minor: the payment had another balance when this refund was asked for; "
+                "seen_refundable_minor: the payment had a different refundable balance when this refund was requested. "
                         + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
     /** For a request that has the key of {@code stored}, and is not {@linkplain RefundIntake#isRepeatOf a repeat of it}. */
     public static Conflict conflict(RefundJobsRecord stored, ValidRefundRequest request) {
         if (!stored.getPaymentId().equals(request.paymentId())) {
-            return conflict(stored, "is for another payment");
+            return conflict(stored, "is for a different payment");
         }
         if (request.all()
                 ? !request.hash().equals(stored.getRequestHash())
@@ -96,10 +101,11 @@ public final class RejectionMessages {
             return conflict(
                     stored,
                     request.all()
-                            ? "is for all that is left in " + request.amount().currency()
+                            ? "is for the remaining balance in "
+                                    + request.amount().currency()
                             : "is for " + request.amount());
         }
-        return conflict(stored, "has other provider_fields, or other metadata for the provider");
+        return conflict(stored, "has different provider_fields, or different metadata for the provider");
     }
 
     // Advise a new key only if the stored refund has paid nothing. Otherwise it may be the refund that the caller
@@ -109,8 +115,9 @@ public final class RejectionMessages {
             case FAILED, CANCELLED -> "That refund paid nothing. If the customer is still owed money, use a new key";
             default -> "A new key would request a second refund, so use one only if the customer is owed that as well";
         };
-        return new Conflict("operation_key: it already names a refund of " + Jobs.amount(stored) + " for payment "
-                + stored.getPaymentId() + ", in the state " + stored.getState().word() + ". This request " + difference
-                + ", and changed nothing. " + advice);
+        return new Conflict("operation_key: this key was already used for a refund of " + Jobs.amount(stored)
+                + " for payment "
+                + stored.getPaymentId() + " (state: " + stored.getState().word() + "). This request " + difference
+                + ", so nothing was changed. " + advice);
     }
 }

@@ -25,15 +25,15 @@ final class RequestValidation {
         if (!payment.getCurrency().equals(request.amount().currency())) {
             return new Rejected(
                     RejectionCode.CURRENCY_MISMATCH,
-                    "currency: the payment was taken in " + payment.getCurrency() + ", not in "
+                    "currency: the payment was made in " + payment.getCurrency() + ", not in "
                             + request.amount().currency());
         }
         if (contract == null) {
             return new Rejected(
                     RejectionCode.PROVIDER_UNKNOWN,
-                    "payment_id: the payment was taken with " + payment.getProvider()
+                    "payment_id: the payment was made with " + payment.getProvider()
                             + ", which is not configured here (refunds.providers." + payment.getProvider()
-                            + "); ask again with the same key when it is");
+                            + "). Retry with the same key once that provider is configured");
         }
         String amount = amountError(request.amount(), payment.getCapturedMinor(), contract);
         if (amount != null) {
@@ -47,7 +47,7 @@ final class RequestValidation {
     /** The message that tells the caller what is wrong with the amount; null if it is valid. */
     private static @Nullable String amountError(Money amount, long capturedMinor, ProviderContract contract) {
         if (amount.minor() <= 0) {
-            return "amount_minor must be more than zero, not " + amount.minor();
+            return "amount_minor must be greater than zero, not " + amount.minor();
         }
         if (amount.minor() > Money.MAX_MINOR) {
             return "amount_minor must be at most " + Money.MAX_MINOR;
@@ -57,7 +57,7 @@ final class RequestValidation {
             return "amount_minor: " + inexpressible;
         }
         if (amount.minor() != capturedMinor && !contract.capabilities().partialRefunds()) {
-            return "amount_minor: the payment's provider is not known to support partial refunds; the full amount is "
+            return "amount_minor: the payment's provider is not known to support partial refunds. The full amount is "
                     + capturedMinor;
         }
         return null;

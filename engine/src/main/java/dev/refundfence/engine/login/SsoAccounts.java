@@ -17,8 +17,8 @@ import org.jooq.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the issuer of a single sign-on has last said about each account. This revokes roles: once any instance has seen a token that lacks a
- * role, the account's older tokens and sessions lose that role too. Methods throw the store's exceptions. Thread-safe.
+ * Stores the latest claims that the single sign-on provider issued for each account, so that roles can be revoked. Once any instance sees a
+ * token without a role, the account's older tokens and sessions lose that role too. Methods throw the database's exceptions. Thread-safe.
  */
 public final class SsoAccounts {
 

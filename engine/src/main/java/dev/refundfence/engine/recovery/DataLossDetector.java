@@ -75,7 +75,10 @@ public final class DataLossDetector {
         boolean isNewDatabase = known.getServer() == null;
         boolean isElection = group != null && group.equals(known.getServerGroup());
         if (!isSameServer && !isNewDatabase && !isElection) {
-            turnOn(sql, RecoveryCause.SERVER_CHANGED, "it moved from " + known.getServer() + " to " + server);
+            turnOn(
+                    sql,
+                    RecoveryCause.SERVER_CHANGED,
+                    "the server ID changed from " + known.getServer() + " to " + server);
         }
         sql.update(RECOVERY_STATE)
                 .set(RECOVERY_STATE.SERVER, server)
@@ -96,7 +99,7 @@ public final class DataLossDetector {
                     .ifPresent(missing -> turnOn(
                             sql,
                             RecoveryCause.RESULT_MISSING,
-                            "refund " + missing.key() + " ended as "
+                            "the workflow of refund " + missing.key() + " returned the state "
                                     + missing.state().word()));
             return true;
         });
@@ -123,7 +126,7 @@ public final class DataLossDetector {
         Transactions.afterCommit(
                 sql,
                 () -> LOG.error(
-                        "recovery_mode: sends are stopped because {}. Run 'refunds recovery status' for the next step",
+                        "recovery_mode: no refunds are being sent because {}. Run 'refunds recovery status' for the next step",
                         cause.text()));
     }
 }

@@ -150,7 +150,7 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
         RecoveryStateRecord state = lockState(sql);
         if (state.getCause() == null) {
             throw new RejectedException(
-                    "recovery mode is not on, so there is nothing to end. To report a new loss, start recovery mode first");
+                    "recovery mode is not on. To report a new data loss, start recovery mode first");
         }
         return state;
     }

@@ -19,7 +19,7 @@ public record AuditLog(Transactions transactions) {
      * One action.
      *
      * @param id unique in the log; it says nothing about the order
-     * @param action a stable word, listed in docs/how-to/operate.md
+     * @param action a stable identifier, such as {@code cancel_refund}
      * @param caller null unless it concerns one refund, named by {@code operationKey}, or one payment, named by
      *     {@code paymentId}
      * @param amountMinor the amount that the action is about; null, like {@code currency}, if it concerns no money

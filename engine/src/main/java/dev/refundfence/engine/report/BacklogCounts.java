@@ -103,9 +103,8 @@ public record BacklogCounts(Transactions transactions) {
      * The conditions that operators are warned of. Cheaper to read than a whole {@link Backlog}.
      *
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
-     * @param orphans how many provider reports match nothing of ours and are not dismissed, among the newest
-     *     {@link Orphans#SCAN_LIMIT}
-     * @param deadEvents how many outgoing events were given up
+     * @param orphans how many provider reports match nothing of ours and are not dismissed, among the newest {@link Orphans#SCAN_LIMIT}
+     * @param deadEvents how many outgoing events are undeliverable
      * @param unpaidBatchLines how many lines batches have left unpaid, and that are still in the inbox
      * @param lowBalances a lower bound of the refunds that wait for a top-up of the merchant's balance
      */
@@ -137,7 +136,7 @@ public record BacklogCounts(Transactions transactions) {
      * @param hoursAgo 0 for the last sixty minutes, up to 23
      * @param all the number of calls: requests to pay a refund (sends), and queries for its status
      * @param errors the calls that did not reach the provider or got no usable answer
-     * @param sent all sends that were begun, including the unknown and failed ones
+     * @param sent all sends that were started, including unknown and failed ones
      * @param unknown the sends without a usable answer
      * @param failed the sends that were rejected, failed or did not get through
      */

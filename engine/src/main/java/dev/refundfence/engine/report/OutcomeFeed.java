@@ -17,10 +17,10 @@ import org.jooq.Records;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a caller which of its refunds have ended, or have got another outcome, since it last asked. So one request replaces a poll of each
- * refund. The feed walks the stored events by their time, whether they were delivered or not. Thread-safe.
+ * Lists a caller's refunds that have finished or changed outcome since a cursor, so that one request replaces polling each refund. The feed
+ * reads the stored events in time order, whether or not they were delivered. Thread-safe.
  *
- * <p>The feed never skips an outcome in silence. Where it cannot vouch for the time since a cursor, it reports a gap.
+ * <p>The feed never skips an outcome silently. If outcomes since the cursor may be missing, it reports a gap.
  */
 public record OutcomeFeed(Transactions transactions) {
 
@@ -30,7 +30,7 @@ public record OutcomeFeed(Transactions transactions) {
     /** An event's time is read earlier in the transaction that inserts the event. So the newest events are left for a later page. */
     private static final Duration LAG = Duration.ofMinutes(1);
 
-    /** A day less than events are kept. */
+    /** One day less than the retention period of events. */
     private static final Duration OLDEST_CURSOR = Duration.ofDays(29);
 
     /** How far back the feed resumes after a gap. Events of that time may not be committed yet, and listing a refund again is harmless. */
@@ -46,9 +46,11 @@ public record OutcomeFeed(Transactions transactions) {
     public record Page(List<RefundQueries.RefundWithExtras> refunds, String nextCursor, boolean hasMore, boolean gap) {}
 
     /**
-     * The page after {@code cursor}. It is an empty page with a gap if the cursor is null, malformed or too old, or if the database has lost data
-     * since. That page's next cursor leads to the stored events since the old cursor's time, or since
-     * now if it has none, and to an hour before that.
+     * Returns the page after {@code cursor}.
+     *
+     * <p>Returns an empty page with a gap if the cursor is null, malformed or too old, or if the database has lost data since. The next
+     * cursor of that page resumes an hour before the old cursor's time, as far as events are still stored. Without a usable old cursor, it
+     * resumes an hour before now.
      */
     public Page after(Caller caller, @Nullable String cursor) {
         return transactions.read(sql -> {
@@ -72,7 +74,10 @@ public record OutcomeFeed(Transactions transactions) {
         });
     }
 
-    /** A caller reads again only the refunds that it still follows. A return of an older refund must reach it through the feed. */
+    /**
+     * After a gap, a caller refetches only the refunds that it is still tracking. So the feed must still report it if an older refund is
+     * returned.
+     */
     private static PageCursor resumeAfterGap(@Nullable PageCursor old, Instant now) {
         Instant wanted = (old == null || old.sortTime().isAfter(now) ? now : old.sortTime()).minus(OVERLAP);
         // Not the very oldest, which would be too old by the next request.

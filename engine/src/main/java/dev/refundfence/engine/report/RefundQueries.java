@@ -23,7 +23,7 @@ import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
@@ -181,7 +181,7 @@ public record RefundQueries(Transactions transactions) {
             if (payment == null) {
                 return List.of();
             }
-            List<Long> ids = OtherMoney.paidOrUnfinishedRefunds(PaymentTables.readBooks(sql, payment)).stream()
+            List<Long> ids = OtherRefundTotals.paidOrUnfinishedRefunds(PaymentTables.readBooks(sql, payment)).stream()
                     .map(PaymentBooks.Refund::id)
                     .toList();
             return selectRefund(sql)

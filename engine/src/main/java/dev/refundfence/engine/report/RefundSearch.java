@@ -11,8 +11,8 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.report.Candidates.Window;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
+import dev.refundfence.engine.report.SearchCandidates.Window;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
@@ -208,7 +208,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
      * How one filter is searched. Each candidate is tested against {@code wanted}, the whole filter, so the choice of
      * candidates affects only the speed.
      */
-    private record SearchPlan(Candidates candidates, Condition wanted) {
+    private record SearchPlan(SearchCandidates candidates, Condition wanted) {
         static SearchPlan of(DSLContext sql, RefundFilter filter, List<String> metadataFields) {
             SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text(), metadataFields);
             Set<RefundState> states = filter.states();
@@ -236,7 +236,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                             filter.paidOnly() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),
                             filter.until()));
-            return new SearchPlan(Candidates.of(filter, text, wanted), wanted);
+            return new SearchPlan(SearchCandidates.of(filter, text, wanted), wanted);
         }
 
         private static @Nullable String storedPaymentId(DSLContext sql, RefundFilter filter) {
@@ -248,16 +248,16 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
         Page page(DSLContext sql, @Nullable PageCursor after, int limit) {
             Window window = candidates.window(sql, after);
             // One extra row shows whether another page follows.
-            Table<?> matches = DSL.select(Candidates.AT, Candidates.ID)
+            Table<?> matches = DSL.select(SearchCandidates.AT, SearchCandidates.ID)
                     .from(joinRefunds(window.table()))
                     .where(wanted)
-                    .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
+                    .orderBy(SearchCandidates.AT.desc(), SearchCandidates.ID.desc())
                     .limit(limit + 1)
                     .asTable("candidates");
             Result<Record> found = RefundQueries.selectRefund(sql)
-                    .select(Candidates.AT)
+                    .select(SearchCandidates.AT)
                     .from(joinRefunds(matches))
-                    .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
+                    .orderBy(SearchCandidates.AT.desc(), SearchCandidates.ID.desc())
                     .fetch();
             return new Page(
                     found.stream()
@@ -266,7 +266,8 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                             .toList(),
                     found.size() > limit
                             ? new PageCursor(
-                                    found.getValue(limit - 1, Candidates.AT), found.getValue(limit - 1, REFUND_JOBS.ID))
+                                    found.getValue(limit - 1, SearchCandidates.AT),
+                                    found.getValue(limit - 1, REFUND_JOBS.ID))
                             : window.last());
         }
 
@@ -293,7 +294,9 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
         }
 
         private static Table<?> joinRefunds(Table<?> candidates) {
-            return candidates.straightJoin(REFUND_JOBS.forceIndex("PRIMARY")).on(REFUND_JOBS.ID.eq(Candidates.ID));
+            return candidates
+                    .straightJoin(REFUND_JOBS.forceIndex("PRIMARY"))
+                    .on(REFUND_JOBS.ID.eq(SearchCandidates.ID));
         }
     }
 }

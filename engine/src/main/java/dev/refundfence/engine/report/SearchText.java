@@ -10,7 +10,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.CaseInsensitiveLookup;
 import dev.refundfence.engine.fence.MetadataIndex;
-import dev.refundfence.engine.report.Candidates.Range;
+import dev.refundfence.engine.report.SearchCandidates.Range;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -44,16 +44,14 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the provider accounts whose refunds stand still, and the stuck batches. The warning on the operators' pages, the metric and the
- * alert all use this class. A <em>send</em> asks the provider to pay a refund, a <em>lookup</em> asks for its status, and a <em>claim</em>
- * is a worker's attempt at one such call.
+ * Finds stalled provider accounts and stuck batches, for the desk's warning, the metric and the alert.
  *
- * <p>An account stands still if one of its refunds has waited for {@link #THRESHOLD}, and the provider has answered no send in that time.
- * For example, 10,000 refunds that leave at 25 a second are no stall, however long the last one waits. A single refund that waits
- * behind a pause is a stall. A stall is detected first and explained afterwards, so one with an unforeseen cause is reported too.
+ * <p>An account is stalled if one of its refunds has waited for {@link #THRESHOLD}, and the provider has not responded to any send in that
+ * time. For example, 10,000 refunds going out at 25 per second are not a stall, however long the last one waits. A single refund waiting
+ * behind a pause is a stall. The cause is determined only after a stall is detected, so stalls with unforeseen causes are reported too.
  *
- * <p>Refunds that stop for causes of their own, such as 500 payments that are not captured yet, are no stall. A provider that answers
- * lookups, but fails every send with HTTP 500, does cause a stall.
+ * <p>Refunds that wait for individual reasons, such as 500 uncaptured payments, are not a stall. A provider that responds to lookups but
+ * fails every send with HTTP 500 is a stall.
  *
  * <p>A check is cheap: it samples both ends of each queue, and reads only recent claims and responses. Thread-safe.
  *

@@ -73,10 +73,11 @@ final class DecisionFactsReader {
     }
 
     /**
-     * The facts to display about one caller's refunds and payments, by as many statements for 500 as for one. They may contradict each
-     * other if a payment changes meanwhile. Leaves out the subjects that do not exist.
+     * Loads the facts to display about one caller's refunds and payments. The number of SQL statements does not depend on the number of
+     * subjects. No lock is taken, so the facts may be inconsistent if a payment changes during the read. Subjects that do not exist are
+     * omitted.
      *
-     * @param suggestion the details that a form would be filled with; they may name a provider's refund, and nothing else
+     * @param suggestion the details to prefill in a form; only the provider's refund ID may be set
      */
     static List<Displayed> readWithoutLock(
             DSLContext sql, Caller caller, List<Subject> subjects, Function<DecisionFacts, Details> suggestion) {
@@ -178,7 +179,7 @@ final class DecisionFactsReader {
                 related.newestProposal(rows, row -> row.getResolution() != Resolution.SEND));
     }
 
-    /** Loads what an operator's details name. */
+    /** Loads the records that the details of an operator's decision refer to. */
     LoadedDetails readDetails(DecisionFacts facts, Details details) {
         return rows.job() == null
                 ? new LoadedDetails(
@@ -189,7 +190,10 @@ final class DecisionFactsReader {
                 : new LoadedDetails(details, readProviderRefund(details.providerRefundId()), null, null);
     }
 
-    /** Locks the other caller's payment of the same id, if there is one. So only a decision may name a caller, and no display. */
+    /**
+     * Loads the facts for moving the payment to another caller. This locks that caller's payment with the same ID, if there is one, so pass
+     * a caller only when applying a decision and never for display.
+     */
     private MoveRules.@Nullable Facts readMove(@Nullable Caller to) {
         if (to == null) {
             return null;

@@ -1,22 +1,22 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.engine.intake.AloneLimits;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Operators' roles, and how much they may do without a second person. Thread-safe.
+ * Operators' roles, and the limits up to which they may act without a second approval. Thread-safe.
  *
  * @param roles the current roles of an operator, by lower-case name; may throw the store's exceptions
  */
-public record OperatorPermissions(Function<String, Set<Role>> roles, AloneLimits alone) {
+public record OperatorPermissions(Function<String, Set<Role>> roles, SingleOperatorLimits alone) {
 
     /** What an operator may do besides reading. */
     public enum Role {
         /** Proposes decisions about refunds and payments, and requests refunds. */
         REVIEWER,
-        /** Approves what another operator has proposed or asked for. */
+        /** Approves other operators' proposals and refund requests. */
         APPROVER
     }
 

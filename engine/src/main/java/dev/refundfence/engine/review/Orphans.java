@@ -23,7 +23,7 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Lists and dismisses orphans: reports of a provider that match none of our refunds or payments. */
+/** Lists and dismisses orphans: provider events that match none of our refunds or payments. */
 public final class Orphans {
 
     /** The most provider reports that one query examines. A limit is needed because dismissed orphans stay in the table. */
@@ -76,8 +76,9 @@ public final class Orphans {
      *
      * @param id its row in {@code provider_observations}
      * @param providerKey the merchant reference that it names; null if none
-     * @param providerRefundId the provider's id of the refund, or of the payment for a dispute or a refunded total; null if none was understood
-     * @param outcome what it reports, in our word, such as {@code succeeded}; {@code unknown} if it was not understood
+     * @param providerRefundId the provider's id of the refund, or of the payment for a dispute or a refunded total; null if none was
+     *     understood
+     * @param outcome the reported outcome, such as {@code succeeded}; {@code unknown} if the event was not understood
      * @param statusWord the provider's status; null if none
      * @param amountMinor what it says was refunded; null, like {@code currency}, if it does not say
      * @param payload truncated to {@link Reviews#MAX_PAYLOAD_LENGTH} characters

@@ -112,12 +112,13 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         if (approver.equalsIgnoreCase(author)) {
             return new ResolutionResult.Rejected(
                     ResolutionResult.Obstacle.SELF_APPROVAL,
-                    "another person must approve what you proposed or asked for");
+                    "you cannot approve your own proposal or refund request; a different operator must approve it");
         }
         return author != null && isAwaitingApproval() && !permissions.hasRole(author, OperatorPermissions.Role.REVIEWER)
                 ? new ResolutionResult.Rejected(
                         ResolutionResult.Obstacle.AUTHOR_REMOVED,
-                        author + " is no longer a reviewer; if this is right, a reviewer must propose it anew")
+                        author
+                                + " is no longer a reviewer, so their proposal cannot be approved; a current reviewer must propose it again")
                 : null;
     }
 

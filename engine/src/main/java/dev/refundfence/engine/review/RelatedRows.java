@@ -178,7 +178,7 @@ final class RelatedRows {
         return waivedKeys.contains(refund.getOperationKey());
     }
 
-    /** What the approved proposals to send the refund have covered. */
+    /** The digests of the refund details that operators have approved for sending. */
     List<String> approvedDigests(RefundJobsRecord refund) {
         return approvedDigests.getOrDefault(refund.getId(), List.of());
     }

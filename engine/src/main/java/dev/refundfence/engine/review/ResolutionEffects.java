@@ -126,7 +126,7 @@ record ResolutionEffects(
             saveOutflowInDecidedState(loss, OutflowState.CONFIRMED);
         }
         Disputes.closeByOperatorDecision(payment, disputeId);
-        Outflows.markCallerReportedChargebacksDoubtful(payment);
+        Outflows.flagCallerReportedChargebacks(payment);
     }
 
     private void saveOutflowInDecidedState(LockedOutflow outflow, OutflowState state) {
@@ -149,7 +149,8 @@ record ResolutionEffects(
             case SEND_AGAIN -> decided.sendAgain();
             case SEND_WITHOUT_REVERSAL -> decided.sendWithoutReversal();
             case BOTH_OWED -> {
-                // Otherwise the answer covers only a manual payout, which reads it from the stored decision.
+                // If the refund is not in review as a possible duplicate, both_owed applies only to a manual payout.
+                // That payout reads the amount from the stored decision.
                 if (rules.facts().isInReviewAsPossibleDuplicate()) {
                     decided.sendAsAlsoOwed(proposed.row().getSeenMinor());
                 }
@@ -159,8 +160,8 @@ record ResolutionEffects(
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
                     LockedOutflow outflow = LockedOutflow.lock(sql(), pending.id());
-                    // The provider's last word is "not found". If it shows the refund again, even as pending, the money
-                    // counts again.
+                    // Record "not found" as the provider's latest status. If the provider lists the refund again, even
+                    // as pending, it is deducted from the balance again.
                     if (rules.contract().lookup().findsRefundsMadeElsewhere()) {
                         outflow.setStatus(pending.status().withoutPendingProof());
                     }
@@ -173,7 +174,7 @@ record ResolutionEffects(
                 decided.closeAfterManualPayout(rules.facts().unseenByManualPayoutMinor());
             }
             case ALREADY_PAID -> {
-                // Keep asking the provider about the external money, in case it comes back.
+                // Keep looking up the external money at the provider, in case it is returned.
                 Cases.startPollingOutflows(
                         payment(), rules.facts().externalMoney().outflows()::contains);
                 decided.closeAsAlreadyPaid(rules.facts().shortfallMinor());

@@ -16,8 +16,8 @@ import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.intake.rules.AloneAllowance;
-import dev.refundfence.engine.review.rules.BookingRules;
+import dev.refundfence.engine.intake.rules.SingleOperatorAllowance;
+import dev.refundfence.engine.review.rules.ConfirmSucceededRules;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.DecisionStep;
 import dev.refundfence.engine.review.rules.DecisionStep.ReadFirst;
@@ -55,16 +55,20 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles operators' decisions about refunds and payments, for the web pages, the API and the command line. One operator proposes a
- * decision, and a second approves it, unless it is within the limits for acting alone. Both steps check the operator's role, that the facts are as the operator saw them, and
- * {@link ResolutionRules}, under the payment's lock, because the approval may come days later. Every method is idempotent, also after a
- * {@link CommitUnknownException}. In recovery mode, each decision throws {@link RecoveryModeException}. Thread-safe.
+ * Handles operators' decisions about refunds and payments, for the desk, the API and the command line.
+ *
+ * <p>One operator proposes a decision, and a second approves it, unless the amount is within the limits that need no second approval. The
+ * approval may come days later, so both steps lock the payment and run the same checks: the operator's role, {@link ResolutionRules}, and
+ * that nothing has changed since the operator loaded the facts.
+ *
+ * <p>Every method is idempotent, even after a {@link CommitUnknownException}. In recovery mode, decisions throw
+ * {@link RecoveryModeException}. Thread-safe.
  */
 public final class Resolutions {
 
     private static final Rejected FACTS_CHANGED = new Rejected(
             Obstacle.REVIEW_CHANGED,
-            "look again: the refund, its evidence or the money of its payment has changed, or another decision was made");
+            "the refund or its payment has changed since you loaded it, or another decision was made; reload and try again");
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -92,13 +96,19 @@ public final class Resolutions {
     /** Whether the operator decides one refund, or many with one request. */
     public enum DecisionMode {
         SINGLE,
-        /** One decision, of which the operator was told that a second person would check it. It then waits, whatever the limits allow by now. */
+        /**
+         * A single decision that the operator was told would get a second approval. It waits for approval even if the limits no longer
+         * require one.
+         */
         SINGLE_WITH_APPROVAL,
-        /** Every resolution but {@code look_up_again} then needs two operators, because nobody looks at each refund by itself. */
+        /**
+         * Many decisions in one request. Nobody reviews each refund, so every resolution except {@code look_up_again} needs a second
+         * approval.
+         */
         BULK
     }
 
-    /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
+    /** The facts and choices to show an operator. Takes no lock. Null if no such refund or payment. */
     public @Nullable ReviewState reviewState(Subject subject) {
         return reviewStates(List.of(subject)).get(subject);
     }
@@ -118,7 +128,7 @@ public final class Resolutions {
                                     sql, own.getKey(), own.getValue(), this::suggestedDetails)
                                     .stream())
                     .toList();
-            Function<PaymentsRecord, AloneAllowance> allowances = permissions
+            Function<PaymentsRecord, SingleOperatorAllowance> allowances = permissions
                     .alone()
                     .allowances(
                             sql,
@@ -137,14 +147,14 @@ public final class Resolutions {
         return rules == null ? Proposal.Details.NONE : rules.suggestedDetails();
     }
 
-    private ReviewState toReviewState(DecisionFactsReader.Displayed shown, AloneAllowance allowance) {
+    private ReviewState toReviewState(DecisionFactsReader.Displayed shown, SingleOperatorAllowance allowance) {
         ResolutionRules rules = rulesIfProviderKnown(shown.facts());
         return shown.facts().reviewState(rules == null ? List.of() : rules.choices(shown.suggested(), allowance));
     }
 
     /**
-     * The most that one operator may now refund of this payment, or decide about it, without a second; in its minor units. Takes no lock.
-     * Zero if there is no such payment.
+     * Returns the largest amount, in minor units, that one operator can refund or decide on for this payment without a second approval.
+     * Returns zero if there is no such payment. Takes no lock.
      */
     public long aloneUpToMinor(Subject.OfPayment payment) {
         return transactions.read(sql -> {
@@ -162,13 +172,13 @@ public final class Resolutions {
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
     public ResolutionResult propose(Proposal proposal, DecisionMode mode) {
         if (!permissions.hasRole(proposal.proposedBy(), OperatorPermissions.Role.REVIEWER)) {
-            return new Rejected(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
+            return new Rejected(Obstacle.ROLE_MISSING, "making a decision requires the reviewer role");
         }
         ResolutionResult answer = runDecision(null, (sql, read) -> {
             Subject subject = proposal.subject();
             LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(sql, subject, read) : null;
             if (locked == null) {
-                return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "there is no such refund or payment"));
+                return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "no such refund or payment"));
             }
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
@@ -203,8 +213,9 @@ public final class Resolutions {
     }
 
     /**
-     * A recorded transfer must lower the balance at once, and is confirmed only after the provider has shown its payment. So one operator
-     * takes the same two steps as two do. If a check of the second step fails, the proposal waits for an approver.
+     * Confirms a manual payout that needs no second approval. This still takes two steps, because the payout must reduce the balance
+     * immediately, but can be confirmed only after the payment is fetched from the provider. If the second step is rejected, the proposal
+     * waits for an approver.
      */
     private ResolutionResult confirmTransferAlone(AwaitingApproval waiting) {
         return withLockedProposal(waiting.id(), (locked, stored) -> {
@@ -275,10 +286,13 @@ public final class Resolutions {
         return new AwaitingApproval(stored.row().getId());
     }
 
-    /** Applies another's proposal, if its facts are unchanged. {@code effect}: the {@link ReviewState#effect} shown to the approver. */
+    /**
+     * Approves and applies another operator's proposal, if its facts are unchanged. {@code effect} is the {@link ReviewState#effect} that
+     * the approver saw.
+     */
     public ResolutionResult approve(long id, String effect, String approver, DecisionMode mode) {
         if (!permissions.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
-            return new Rejected(Obstacle.ROLE_MISSING, "approving needs the role approver");
+            return new Rejected(Obstacle.ROLE_MISSING, "approving requires the approver role");
         }
         return withLockedProposal(id, (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
@@ -302,7 +316,8 @@ public final class Resolutions {
             if (!now.equals(effect)) {
                 return rollBackWith(new Rejected(
                         Obstacle.REVIEW_CHANGED,
-                        "look again: the effect of proposal " + id + " is '" + now + "', not the one you approved"));
+                        "the effect of proposal " + id + " is now '" + now
+                                + "', which differs from the effect you approved; reload and try again"));
             }
             DecisionStep rejected = stored.resolution() == Resolution.SEND
                     ? SendProposal.approve(Objects.requireNonNull(locked.refund()), stored, approver, limits)
@@ -336,13 +351,14 @@ public final class Resolutions {
      */
     public ResolutionResult reject(long id, String reason, String operator) {
         if (!permissions.mayReject(operator)) {
-            return new Rejected(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
+            return new Rejected(Obstacle.ROLE_MISSING, "rejecting requires the reviewer or approver role");
         }
         return withLockedProposal(id, (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             if (row.getStatus() == ProposalStatus.APPLIED) {
-                return rollBackWith(
-                        new Rejected(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
+                return rollBackWith(new Rejected(
+                        Obstacle.REVIEW_CHANGED,
+                        "proposal " + id + " has already been applied, so it cannot be rejected"));
             }
             if (stored.resolution() == Resolution.SEND && row.getStatus() != ProposalStatus.REJECTED) {
                 if (!locked.facts().isStillApprovable(stored.snapshot())) {
@@ -355,7 +371,7 @@ public final class Resolutions {
             }
             if (stored.isAwaitingApproval()) {
                 stored.closeWithStatus(ProposalStatus.REJECTED);
-                // The proposal has kept its refund in review, although the cause may be gone.
+                // The proposal kept the refund in review, and the original cause may no longer apply.
                 locked.rows().lockPayment().note(PaymentChange.RECORDS);
                 stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
             }
@@ -378,7 +394,7 @@ public final class Resolutions {
         return runDecision(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
-                return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "there is no resolution of this id"));
+                return rollBackWith(new Rejected(Obstacle.NOT_FOUND, "no proposal has this ID"));
             }
 
             LockedSubject locked = Objects.requireNonNull(lock(sql, found.subject(sql), read));
@@ -403,13 +419,13 @@ public final class Resolutions {
         if (rules == null) {
             return new Rejected(
                     Obstacle.PROVIDER_UNKNOWN,
-                    "the provider is not configured here: set or enable refunds.providers."
+                    "the provider is not configured on this instance; set or enable refunds.providers."
                             + facts.payment().provider());
         }
         if (mode == DecisionMode.BULK && !rules.isAllowedInBulk(resolution, details.details())) {
             return new Rejected(
                     Obstacle.BULK_NOT_SUPPORTED,
-                    resolution.word() + " is not allowed in bulk here: decide this refund by itself");
+                    resolution.word() + " cannot be applied to this refund in bulk; review the refund individually");
         }
         Rejected rejected = rules.rejection(resolution, details);
         var reads = new PaymentReadRules(facts, rules.contract());
@@ -452,7 +468,7 @@ public final class Resolutions {
             if (!taken.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
-            return BookingRules.refundIdTakenRejection();
+            return ConfirmSucceededRules.refundIdTakenRejection();
         }
     }
 

@@ -75,8 +75,8 @@ public final class Reviews {
      * @param id the refund's row; zero, like {@code attempt}, if it is about a payment
      * @param operationKey null, like {@code state}, if it is about a payment
      * @param amountMinor the refund's amount, or what the case is about, in minor units
-     * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, {@link #PROPOSED}, or what else the refund waits for,
-     *     such as {@code held_approval}
+     * @param reason the code of a {@link ReviewReason} or {@link CaseReason}, {@link #PROPOSED}, or the code of another wait such as
+     *     {@code held_approval}
      * @param ageSeconds the time since {@code since}, by the database's clock
      * @param awaitingApproval the id of the proposal that waits; null if there is none
      */

@@ -32,9 +32,9 @@ final class SendProposal {
                 ? null
                 : new Rejected(
                         Obstacle.DAILY_LIMIT_EXCEEDED,
-                        "this would take " + row.getCaller() + " over its daily limit (refunds.callers."
+                        "this refund would put " + row.getCaller() + " over its daily limit (refunds.callers."
                                 + row.getCaller()
-                                + ".limits); approve it after 00:00 UTC, or when the limit is raised");
+                                + ".limits); approve it after 00:00 UTC, or raise the limit");
     }
 
     /** Cancels the refund, which frees its amount. Returns why it could not, or null. */
@@ -42,7 +42,8 @@ final class SendProposal {
         if (!CancelRule.canCancel(refund)) {
             return new Rejected(
                     Obstacle.TOO_EARLY,
-                    "the refund must be looked up before it can be rejected; try again when it is held");
+                    "the refund cannot be rejected until we have checked its status with the provider;"
+                            + " try again once it is back on hold");
         }
         new UnclaimedRefund(refund, operator, reason).reject();
         return null;

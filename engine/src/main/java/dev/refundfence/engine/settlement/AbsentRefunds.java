@@ -26,7 +26,7 @@ import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-/** Finds our booked refunds (recorded as paid), and returns (refunds that came back), that no settlement file of the account has. */
+/** Finds the paid refunds and returns that are in our records, but in none of the account's settlement files. */
 record AbsentRefunds(Transactions transactions, Content account) {
 
     // How many booked refunds one query checks, so that it ends long before the socket's timeout.

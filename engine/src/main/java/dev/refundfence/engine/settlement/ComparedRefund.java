@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One refund of a settlement file, and how it differs from our records. To book a refund is to record it as paid. Pure.
+ * One refund in a settlement file, and how it differs from our records. "Booked" means recorded as paid. Pure.
  *
  * @param linesInFile the refund's lines in this file, in order; not empty
  * @param linesInAllFiles the refund's lines in all files of the account, this one included

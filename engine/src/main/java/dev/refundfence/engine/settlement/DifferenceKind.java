@@ -4,28 +4,38 @@ import dev.refundfence.core.LowerCaseEnum;
 
 /** The ways in which a settlement file and our records can differ about one refund or dispute, the most urgent first. */
 public enum DifferenceKind implements LowerCaseEnum {
-    TWICE("Twice", "The provider shows one refund, or its return, twice. Ask the provider about the second."),
+    TWICE(
+            "Listed twice",
+            "The provider lists the same refund, or the same returned refund, twice. Ask the provider about the second entry."),
     OTHER_AMOUNT(
-            "Another amount",
-            "The file and our records have different amounts. See in the provider's dashboard which one was paid."),
+            "Different amount",
+            "The settlement file and our records show different amounts."
+                    + " Check the provider's dashboard to see how much was refunded."),
     CAME_BACK(
-            "Came back",
-            "The refund failed or was returned, so the customer may still be owed the money."
-                    + " It is open while our records still count the refund."),
+            "Failed or returned",
+            "The refund failed or the bank returned it, so the customer may still be owed the money."
+                    + " The difference stays unresolved as long as our records still count the refund."),
     CHARGEBACK(
             "Chargeback",
-            "The file shows a chargeback, or its reversal, that the provider has not confirmed to us. If it stays, see the"
-                    + " dispute in the provider's dashboard, and confirm or dismiss it on the payment's page."),
+            "The file shows a chargeback or a reversed chargeback that the provider has not confirmed yet."
+                    + " If the difference remains, check the dispute in the provider's dashboard."
+                    + " Then confirm or dismiss the chargeback on the payment's page."),
     NOT_IN_BOOKS(
             "In the file, not in our records",
-            "The provider shows a refund that we do not know, or that did not succeed in our records. Search the provider's dashboard for its id to see who made it."),
+            "The file lists a refund that is missing from our records, or that our records do not show as refunded."
+                    + " Search for its ID in the provider's dashboard to see who created it."),
     MISSING(
             "In our records, not in the file",
-            "No file has it, and the provider's delay has passed. Upload any file that you skipped, then ask the provider."),
+            "This refund should have appeared in a settlement file by now, but has not."
+                    + " Upload any files that you skipped. If the refund is still missing, contact the provider."),
     NOT_BOOKED_YET(
-            "In the file, not booked yet",
-            "The provider is being asked. Look again in a minute; if it stays, the refund is pending or in review."),
-    NOT_YET("Not yet in a file", "The provider's delay has not passed. Nothing to do: a later file should have it.");
+            "In the file, not yet recorded as refunded",
+            "We are checking this refund with the provider. Refresh the page in a minute."
+                    + " If the difference remains, the refund is still pending or needs review."),
+    NOT_YET(
+            "Not yet in a file",
+            "This refund is too recent to be in the provider's report, and should appear in a later settlement file."
+                    + " No action is needed.");
 
     private final String title;
     private final String advice;

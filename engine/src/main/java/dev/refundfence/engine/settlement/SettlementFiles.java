@@ -76,7 +76,9 @@ public final class SettlementFiles {
                             OperatorActions.Kind.IMPORT_SETTLEMENT,
                             null,
                             content.provider() + ", " + content.name(),
-                            content.ignoredWarning() == null ? null : "taken although " + content.ignoredWarning()));
+                            content.ignoredWarning() == null
+                                    ? null
+                                    : "imported despite this warning: " + content.ignoredWarning()));
         }
     }
 

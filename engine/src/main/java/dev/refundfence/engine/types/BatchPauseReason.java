@@ -2,19 +2,19 @@ package dev.refundfence.engine.types;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** Why a batch is paused. A resume ends any pause, and some pauses also end by themselves. */
+/** Why a batch is paused. Resuming the batch ends any pause, and some pauses also end automatically. */
 public enum BatchPauseReason implements LowerCaseEnum {
-    /** An operator paused it, and only an operator can resume it. */
+    /** An operator paused the batch, and only an operator can resume it. */
     OPERATOR,
-    /** Its caller paused it. */
+    /** The caller paused its own batch. */
     CALLER,
-    /** Most of its latest refunds have failed, or are in review, for the same cause. The batch's note names that cause. */
+    /** Most of the batch's latest refunds failed or need review for the same reason. The batch's note gives that reason. */
     MANY_FAILURES,
-    /** The merchant's balance ran out at the provider that the note names. The batch resumes once we learn of a top-up. */
+    /** The merchant's balance at a provider ran out. The batch's note identifies the provider. A top-up resumes the batch. */
     LOW_BALANCE,
     /**
-     * The next line would exceed nine tenths of the caller's daily limit. Refunds that were already accepted are still sent, and
-     * the batch resumes by itself when that line fits.
+     * The next line would take the caller past 90% of its daily limit. Refunds that were already accepted are still sent, and the batch
+     * resumes automatically when the line fits under the limit.
      */
     DAILY_LIMIT
 }

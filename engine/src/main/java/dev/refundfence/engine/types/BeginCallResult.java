@@ -9,10 +9,10 @@ import dev.refundfence.provider.StopReason;
  */
 public sealed interface BeginCallResult {
 
-    /** The call may be made now, with the data that was read from the refund's locked row. */
+    /** The worker may call the provider now. {@code send} was read from the refund's row while that row was locked. */
     record Begun(SendRequest send) implements BeginCallResult {}
 
-    /** {@code SendRules} stops the call. {@code note} is for people, and no decision reads it. */
+    /** The worker must not call the provider, because a rule stopped the call. {@code note} is only for display. */
     record Rejected(StopReason reason, String note) implements BeginCallResult {
 
         public Rejected(StopReason reason) {
@@ -23,6 +23,6 @@ public sealed interface BeginCallResult {
     /** The refund has a newer fencing token, so this worker must not call the provider. */
     record Superseded() implements BeginCallResult {}
 
-    /** The call under this fencing token has begun before, for example because Temporal has run the activity twice. */
+    /** A call was already started under this fencing token, for example because Temporal ran the activity twice. */
     record AlreadySent() implements BeginCallResult {}
 }

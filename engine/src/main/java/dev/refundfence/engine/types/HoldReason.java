@@ -3,12 +3,12 @@ package dev.refundfence.engine.types;
 import dev.refundfence.core.LowerCaseEnum;
 
 /**
- * Why a refund waits without a time limit before its send. Its amount stays reserved, and it goes on by itself when the
- * cause is gone.
+ * Why a refund is on hold. A hold delays the send and has no time limit. The refund's amount stays reserved, and the refund continues
+ * automatically when the cause is gone.
  */
 public enum HoldReason implements LowerCaseEnum {
     DISPUTED("the payment is disputed; the refund waits until the dispute is decided"),
-    APPROVAL("it is sent when an operator has approved it");
+    APPROVAL("the refund needs an operator's approval before it is sent");
 
     private final String explanation;
 

@@ -7,22 +7,25 @@ import dev.refundfence.core.LowerCaseEnum;
  * example, while 10,000 bulk refunds wait (weight 1), single refunds (weight 4) get up to four of every five calls.
  */
 public enum Lane implements LowerCaseEnum {
-    /** No provider call is needed. The workflow is only woken to learn that a webhook decided its refund, or that it was closed or held. */
+    /**
+     * No provider call is needed. The workflow only has to be woken, because a webhook decided its refund, or because the refund was
+     * finished or put on hold.
+     */
     NO_CALL(4),
     /**
-     * An urgent status query: after a lost response, an expired claim or a new provider report. Also used for queries about payments, disputes
-     * and refunds made elsewhere.
+     * An urgent lookup, which follows a lost response, an expired claim or a new report from the provider. This lane also carries lookups
+     * of payments, disputes and external refunds.
      */
     LOOKUP(4),
-    /** A send after an unknown outcome. It must not wait behind a backlog, because its idempotency key expires. */
+    /** A resend after an unknown outcome. A resend must not wait behind a backlog, because its idempotency key expires. */
     RESEND(4),
     /** The send of a refund that is not {@link #BULK}. */
     SINGLE(4),
-    /** The send of a refund whose request said that it is bulk. */
+    /** The send of a refund that was requested with the {@code bulk} priority. */
     BULK(1),
-    /** The poll of a refund that is pending at its provider. */
+    /** A routine status check of a refund that is pending at its provider. */
     POLL(1),
-    /** The refund has got its share of the rate limit, but no worker has picked it up yet. It is due again if none does in time. */
+    /** The refund has been given its share of the rate limit, and waits for a worker. If no worker claims it in time, it queues again. */
     ADMITTED(4);
 
     public final int weight;

@@ -3,27 +3,29 @@ package dev.refundfence.engine.types;
 import dev.refundfence.core.LowerCaseEnum;
 
 /**
- * The result of checking one line. A payable line can still become {@code KNOWN}, {@code WITHDRAWN} or {@code REJECTED} later.
+ * The result of checking one line of a batch. A payable line can still become {@code KNOWN}, {@code WITHDRAWN} or {@code REJECTED} later.
  */
 public enum LineVerdict implements LowerCaseEnum {
     /** The line will be paid. */
     READY,
-    /** The line has warnings. It is paid if the batch's start confirms all of them, and is rejected otherwise. */
+    /** The line has warnings. The line is paid if all of them are confirmed when the batch is started, and is rejected otherwise. */
     NEEDS_CONFIRMATION,
-    /** A refund with the line's values exists already, under its key or a successor of that. The batch leaves that refund as it is. */
+    /**
+     * A refund with the line's values already exists, under the line's key or a key derived from it. The batch does not change that refund.
+     */
     KNOWN,
     /** An earlier line of the file has the same key and values, so this line is skipped. */
     DUPLICATE,
-    /** The whole payment has gone back to the customer already, for example in the provider's dashboard, so this line is skipped. */
+    /** The line is skipped because the payment is already fully refunded, for example in the provider's dashboard. */
     ALREADY_REFUNDED,
-    /** The line's status in the export is not one to refund, such as that of a failed attempt to pay. Nothing is owed for it. */
+    /** The line is skipped because of its status in the provider's export, such as a failed payment attempt. Nothing is owed for it. */
     LEFT_OUT,
-    /** The caller or an operator has cancelled the line's key. No file can pay it any more. */
+    /** The caller or an operator cancelled the line's key, so no later file can pay the line either. */
     WITHDRAWN,
     /** The line will not be paid. Its message says how to fix it. */
     REJECTED;
 
-    /** Whether the line asks for money that its customer may still lack. */
+    /** Whether the customer may still be owed the line's amount. */
     public boolean mayBeOwed() {
         return isPayable() || this == KNOWN || this == REJECTED;
     }

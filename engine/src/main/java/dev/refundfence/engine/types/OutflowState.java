@@ -2,12 +2,14 @@ package dev.refundfence.engine.types;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** What is known about the money. */
+/** How certain we are that an outflow (a refund, chargeback or manual payout) has reached the customer. */
 public enum OutflowState implements LowerCaseEnum {
-    /** Only a webhook, a file or one operator says that the money is gone. It already lowers what is refundable. */
+    /** Only a webhook, a file or a single operator has reported the money. It already reduces the refundable balance. */
     REPORTED,
-    /** The provider or two operators have confirmed that the money is gone or on its way. It lowers what is refundable. */
+    /** The provider or two operators have confirmed that the money was paid or is on its way. It reduces the refundable balance. */
     CONFIRMED,
-    /** The money failed or came back, lookups found none, or operators dismissed it. It no longer lowers what is refundable. */
+    /**
+     * The money no longer reduces the refundable balance: it failed, was returned, was not found by lookups, or was dismissed by operators.
+     */
     REVERSED
 }

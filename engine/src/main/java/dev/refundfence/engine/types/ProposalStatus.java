@@ -2,15 +2,15 @@ package dev.refundfence.engine.types;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** How far an operator's proposal, or a refund's request for approval, has come: {@code review_resolutions.status}. */
+/** The status of an operator's proposal, or of a refund's request for approval. Stored in {@code review_resolutions.status}. */
 public enum ProposalStatus implements LowerCaseEnum {
-    /** An operator's proposal waits for its approval. */
+    /** An operator's proposal awaits its second approval. */
     WAITING,
-    /** A refund request waits for its approval. Unlike a proposal, it stays valid if the payment changes. */
+    /** A refund request awaits approval. Unlike a proposal, the request stays valid if the payment changes. */
     REQUESTED,
     APPLIED,
-    /** An operator has rejected it. The word is also the {@code failure_code} of a rejected refund. */
+    /** An operator rejected the proposal or request. The word is also the {@code failure_code} of a rejected refund. */
     REJECTED,
-    /** The facts changed before the approval, or a newer proposal has replaced it. */
+    /** The facts changed before the proposal was approved, or a newer proposal replaced it. */
     OUTDATED
 }

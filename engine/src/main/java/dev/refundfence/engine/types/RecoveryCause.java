@@ -6,8 +6,8 @@ import dev.refundfence.core.LowerCaseEnum;
 public enum RecoveryCause implements LowerCaseEnum {
     OPERATOR("an operator turned it on"),
     SERVER_CHANGED("the database is on a different server"),
-    COMMIT_MISSING("a change that an instance had committed is missing from the database"),
-    RESULT_MISSING("Temporal has the result of a refund that is missing from the database");
+    COMMIT_MISSING("a committed change is missing from the database"),
+    RESULT_MISSING("Temporal holds a refund result that is missing from the database");
 
     private final String explanation;
 

@@ -2,23 +2,28 @@ package dev.refundfence.engine.types;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** How we learnt of an outflow. An observation comes only from a send, a lookup, an event or a settlement file. */
+/**
+ * How we learned of an outflow (a refund, chargeback or manual payout). An observation always has one of the sources {@code SEND},
+ * {@code LOOKUP}, {@code EVENT} or {@code SETTLEMENT}.
+ */
 public enum ReportSource implements LowerCaseEnum {
     SEND,
     LOOKUP,
     EVENT,
-    /** A webhook that says that a bank has taken money back, but not how much. We expect to find a dispute for it. */
+    /** A webhook reported that a bank took money back, but gave no amount. We expect to find a matching dispute. */
     BANK,
-    /** A webhook that says that the payment was never collected. */
+    /** A webhook reported that the payment was never collected. */
     UNCOLLECTED,
     SETTLEMENT,
-    /** The caller has told us of a lost dispute, or of a refund made elsewhere that does not count as {@link #HISTORY}. */
+    /** The caller reported a lost dispute, or an external refund that does not count as {@link #HISTORY}. */
     CALLER,
-    /** The caller has declared it with the payment, as a refund by another system. See {@code Outflow.isHistory}. */
+    /** The caller declared an earlier refund by another system when it registered the payment. See {@code Outflow.isHistory}. */
     HISTORY,
     OPERATOR;
 
-    /** Whether reading the payment at its provider may not show this money, so that a new registration of the payment would lack it. */
+    /**
+     * Whether the provider may not know of this money. If so, registering the payment again and reading it would not restore our record.
+     */
     public boolean isOnlyInOurRecords() {
         return this == HISTORY || this == CALLER || this == OPERATOR;
     }

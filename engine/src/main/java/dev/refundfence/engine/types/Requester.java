@@ -2,22 +2,22 @@ package dev.refundfence.engine.types;
 
 import org.jspecify.annotations.Nullable;
 
-/** Who asks for a refund. A requester knows its own refunds, so those are never duplicates of each other. Immutable. */
+/** Who requested a refund. A requester knows about its own refunds, so they are never flagged as duplicates of each other. Immutable. */
 public sealed interface Requester {
 
     Requester SHOP = new Shop();
 
-    /** Whether two different refunds with these requesters have the same one. */
+    /** Whether a refund from this requester and a different refund from {@code other} count as having the same requester. */
     boolean isSameAs(Requester other);
 
-    /** The operator who made the request or uploaded its file; null if the calling service did. */
+    /** The operator who made the request or uploaded the file; null if the caller did. */
     @Nullable
     String operatorName();
 
-    /** Whether its requests come with an approver's approval. */
+    /** Whether this requester's refunds are already approved when they are submitted. */
     boolean isApproved();
 
-    /** The calling service. All of its single requests have this one requester. */
+    /** The caller itself. All refunds that a caller requests one by one share this requester. */
     record Shop() implements Requester {
 
         @Override
@@ -36,7 +36,7 @@ public sealed interface Requester {
         }
     }
 
-    /** One request at the desk. Two requests are two requesters, even if one person makes both. */
+    /** One request at the desk. Two requests count as two requesters, even if the same operator makes both. */
     record Operator(String name) implements Requester {
 
         @Override
@@ -58,8 +58,8 @@ public sealed interface Requester {
     /**
      * One uploaded file.
      *
-     * @param uploadedBy the operator who uploaded it; null if the calling service did
-     * @param isApproved whether an approver has approved the file, and with it each of its refunds
+     * @param uploadedBy the operator who uploaded the file; null if the caller did
+     * @param isApproved whether the file was approved, which also approves each of its refunds
      */
     record Batch(long id, @Nullable String uploadedBy, boolean isApproved) implements Requester {
 

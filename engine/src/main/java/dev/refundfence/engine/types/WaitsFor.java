@@ -7,37 +7,37 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a refund waits for: {@code refund_jobs.waits_for}, which is null if nothing is left to do. Immutable. */
+/** What a refund is waiting for. Stored in {@code refund_jobs.waits_for}, which is null if there is nothing more to do. Immutable. */
 public sealed interface WaitsFor {
-    /** The value in the column, in responses and in messages' keys, such as {@code held_disputed}. */
+    /** The word that is used in the column, in API responses and in the keys of desk messages, such as {@code held_disputed}. */
     String word();
 
-    /** The waits of closed refunds whose customer may still be owed the money. They end when an operator marks the refund as handled. */
+    /** The values for finished refunds whose customer may still be owed money. An operator clears them by marking the refund as handled. */
     static List<WaitsFor> followUps() {
         return List.of(Simple.RETURNED, Simple.UNPAID);
     }
 
-    /** The waits outside a review that only the payment's seller can end. */
+    /** The values for refunds that are not in review, and that can continue only after the payment's seller has acted. */
     static List<WaitsFor> forSeller() {
         return List.of(Simple.SELLER_BALANCE_LOW, new Stopped(StopReason.SELLER_DISCONNECTED));
     }
 
-    /** Whether the provider has queued the refund for lack of money, and will pay it unasked. */
+    /** Whether the provider has queued the refund because a balance is too low, and will pay it automatically after a top-up. */
     static boolean isQueuedForFunds(@Nullable WaitsFor wait) {
         return wait == Simple.TOP_UP || wait == Simple.SELLER_BALANCE_LOW;
     }
 
-    /** A wait that has no further reason. */
+    /** The values that carry no further reason. */
     enum Simple implements WaitsFor {
-        /** The normal case of an open refund: it waits only for its provider. */
+        /** The normal case: the refund is open, and only waits for its provider. */
         PROVIDER,
         /** The provider has queued the refund until the balance is topped up. */
         TOP_UP,
         /** The provider has queued the refund until the balance of the payment's seller covers it. */
         SELLER_BALANCE_LOW,
-        /** The money came back, and no operator has dealt with that yet. */
+        /** The refund was returned, and no operator has handled that yet. */
         RETURNED,
-        /** An operator's refund has ended unpaid, or {@code already_paid} has left a difference. No operator has dealt with that yet. */
+        /** A refund from an operator finished unpaid, or {@code already_paid} left a difference. No operator has handled that yet. */
         UNPAID;
 
         @Override
@@ -46,7 +46,7 @@ public sealed interface WaitsFor {
         }
     }
 
-    /** The refund's calls do not reach the provider, and are tried again. */
+    /** The refund's latest call did not reach the provider, and will be retried. */
     record Stopped(StopReason reason) implements WaitsFor {
         @Override
         public String word() {
@@ -54,7 +54,7 @@ public sealed interface WaitsFor {
         }
     }
 
-    /** The refund's send is on hold, without a time limit. */
+    /** The refund is on hold, with no time limit. */
     record Held(HoldReason reason) implements WaitsFor {
         public static final String PREFIX = "held_";
 
@@ -74,7 +74,7 @@ public sealed interface WaitsFor {
         }
     }
 
-    /** The reverse of {@link #word}. Throws {@link IllegalArgumentException} for an unknown word. */
+    /** Parses the result of {@link #word}. Throws {@link IllegalArgumentException} for an unknown word. */
     static WaitsFor of(String word) {
         if (word.startsWith(Held.PREFIX)) {
             return new Held(LowerCaseEnum.parse(HoldReason.class, word.substring(Held.PREFIX.length())));

@@ -1,4 +1,4 @@
-/** The states, causes and answers that several features share. jOOQ converts the stored ones at their columns. */
+/** The states, causes and results that several features share. jOOQ converts the stored ones to and from their columns. */
 @NullMarked
 package dev.refundfence.engine.types;
 

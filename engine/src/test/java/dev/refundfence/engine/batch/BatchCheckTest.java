@@ -57,7 +57,7 @@ class BatchCheckTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void two_tickets_under_one_key_are_rejected_even_if_only_their_reason_or_metadata_tells_them_apart() {
+    void rejects_lines_sharing_key_with_different_metadata() {
         String order = shop.store.payment();
 
         long id = shop.checked(
@@ -80,7 +80,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void the_check_judges_each_line_after_the_earlier_ones_and_registers_nothing() {
+    void check_considers_earlier_lines_and_registers_nothing() {
         String refunded = shop.store.payment();
         shop.store.accepted(refunded);
 
@@ -116,7 +116,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void lines_see_the_earlier_lines_of_their_payment_across_chunks() {
+    void check_sees_earlier_lines_across_chunks() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(500));
         lines.add(line("rest", "order-1", null));
         lines.add(carrying("other-name", "order-0", "debit-2", 100L));
@@ -133,7 +133,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void all_includes_what_an_open_dispute_has_taken() {
+    void full_refund_includes_amount_in_open_dispute() {
         String payment = shop.store.payment();
         shop.store.disputes.setDisputed(SHOP, payment, true);
         shop.store.disputes.storeChargeback(
@@ -148,7 +148,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void all_that_is_left_of_an_unregistered_payment_is_what_its_provider_shows() {
+    void unregistered_payment_uses_balance_from_provider() {
         var dashboard = new DashboardProvider("debit-1");
         dashboard.make(null, 2_500);
         shop.providers = new Providers(Map.of(LEDGER, dashboard));
@@ -159,12 +159,12 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_payment_that_cannot_be_read_is_retried_and_then_rejects_only_its_own_line() {
+    void unreadable_payment_rejects_only_its_own_line() {
         failReadsOf("debit-2"::equals);
         long id = shop.upload(ANN, linesForAll(3));
         shop.checkUploads();
         shop.checkUploads();
-        assertThat(shop.batch(id).note()).startsWith("the check waits at line 3: ledger");
+        assertThat(shop.batch(id).note()).startsWith("checking is delayed at line 3: ledger");
 
         checkAMinuteLater();
 
@@ -185,7 +185,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_ready_line_shows_that_there_is_no_outage_so_that_more_than_ten_lines_can_be_rejected() {
+    void successful_read_lets_check_reject_more_lines() {
         failReadsOf(id -> !id.equals("debit-11"));
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -197,7 +197,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void lines_that_need_no_read_do_not_let_an_outage_reject_more() {
+    void lines_without_reads_do_not_bypass_outage_limit() {
         failReadsOf(any -> true);
         List<BatchLine.Request> lines = new ArrayList<>();
         for (BatchLine.Request forAll : linesForAll(12)) {
@@ -274,7 +274,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_line_of_a_cancelled_batch_that_support_has_paid_in_parts_is_not_paid_by_the_corrected_file() {
+    void corrected_file_skips_cancelled_line_refunded_manually() {
         String payment = shop.store.payment();
         shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");
         shop.runAndSend();
@@ -288,7 +288,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_rejected_line_that_support_has_paid_in_parts_is_remembered_although_its_file_registered_the_payment() {
+    void corrected_file_skips_rejected_line_refunded_manually() {
         long first =
                 shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
         shop.start(first, CALLER);
@@ -326,7 +326,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void only_another_approver_who_has_seen_the_preview_starts_an_operators_batch() {
+    void operator_batch_needs_second_approver_to_start() {
         long id = shop.checked(ANN, tickets(1));
 
         assertThat(List.of(
@@ -343,7 +343,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void nobody_approves_the_file_of_an_operator_who_is_no_longer_a_reviewer() {
+    void former_reviewers_file_cannot_be_approved() {
         long id = shop.checked(Actor.operator("removed"), tickets(1));
 
         Batches.Answer answer = shop.start(id, BOB);
@@ -354,7 +354,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_refund_by_hand_while_the_file_waited_stops_its_line_even_without_a_webhook() {
+    void dashboard_refund_stops_line_without_webhook() {
         var ledger = new DashboardProvider(ACCOUNT);
         long id = shop.checked(CALLER, List.of(carrying("late", "order-1", ACCOUNT, 1_500L)));
         shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 2 DAY");
@@ -369,7 +369,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_callers_lines_need_one_approval_if_they_would_need_one_singly() {
+    void caller_batch_above_approval_limit_needs_approval() {
         shop.approvalAbove = Map.of("EUR", 5_000L);
         long id = shop.checked(
                 CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
@@ -382,7 +382,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_line_that_has_come_to_need_an_approval_waits_for_its_own() {
+    void lowered_approval_limit_makes_line_await_approval() {
         long id = shop.checked(CALLER, List.of(line("a", shop.store.payment(), 4_000L)));
         shop.approvalAbove = Map.of("EUR", 3_000L);
 
@@ -396,7 +396,7 @@ class BatchCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void line_that_support_has_paid_in_parts_needs_review(boolean isRegistered) {
+    void line_refunded_manually_in_parts_needs_review(boolean isRegistered) {
         if (isRegistered) {
             shop.store.paymentIntake.register(new Payment(
                     SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
@@ -411,7 +411,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_dispute_since_the_check_holds_the_line() {
+    void dispute_after_check_holds_line() {
         String payment = shop.store.payment();
         shop.approved(List.of(line("line", payment, 2_000L)));
         shop.store.disputes.setDisputed(SHOP, payment, true);
@@ -428,7 +428,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void all_is_rejected_while_another_batch_reserves_a_part() {
+    void rejects_full_refund_while_another_batch_reserves_part() {
         long wrong = shop.approved(List.of(carrying("wrong", "order-1", "debit-1", 450L)));
         shop.runWithoutSends();
 
@@ -452,7 +452,7 @@ class BatchCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void two_batches_on_one_payment_meet_the_duplicate_rule(boolean isFirstSentBeforeSecondStarts) {
+    void duplicate_rule_applies_across_batches(boolean isFirstSentBeforeSecondStarts) {
         long first = shop.checked(ANN, List.of(carrying("monday", "order-1", "debit-1", 1_500L)));
         long second = shop.checked(ANN, List.of(carrying("tuesday", "order-1", "debit-1", 1_500L)));
 
@@ -485,9 +485,9 @@ class BatchCheckTest {
     }
 
     @Test
-    void lines_of_one_payment_do_not_stop_each_other_even_after_a_rejected_request() {
+    void lines_of_same_payment_do_not_block_each_other() {
         String payment = shop.store.payment();
-        shop.store.acceptances.accept(StoreFixture.request(payment, 20_000));
+        shop.store.refundIntake.accept(StoreFixture.request(payment, 20_000));
         long id = shop.checked(
                 ANN, List.of(line("a", payment, 1_500L), line("b", payment, 1_500L), line("c", payment, null)));
         shop.confirm(id, BOB);
@@ -498,7 +498,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_line_that_no_longer_fits_or_whose_payment_was_corrected_is_rejected() {
+    void rejects_line_if_balance_or_payment_changed() {
         String shrunk = shop.store.payment();
         String moved = shop.store.payment();
         long id = shop.approved(List.of(line("rest", shrunk, null), line("moved", moved, 100L)));
@@ -516,7 +516,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_carried_payment_takes_over_what_was_reported_before_its_registration() {
+    void payment_registered_by_file_adopts_earlier_provider_reports() {
         refundInDashboard("debit-1", 1_500);
         long id = shop.approved(tickets(2));
 
@@ -526,7 +526,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_corrected_file_pays_only_what_is_new() {
+    void corrected_file_refunds_only_new_lines() {
         BatchLine.Request good = carrying("good", "order-1", "debit-1", null);
         long wrong = shop.approved(List.of(good, carrying("typo", "order-2", "debit-9", 15_000L)));
         shop.runAndSend();

@@ -38,7 +38,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void the_first_ten_wait_for_their_webhooks_and_six_rejections_pause_the_batch() {
+    void six_of_first_ten_refunds_declined_pauses_batch() {
         long id = shop.approved(tickets(11));
         send(1, 10, RECEIVED);
         rejectByWebhook(1, 5);
@@ -54,7 +54,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void that_wait_is_no_stall_and_ends_after_five_minutes() {
+    void batch_waits_five_minutes_for_first_results() {
         long id = shop.approved(tickets(11));
         send(1, 10, RECEIVED);
         shop.store.asOwner("UPDATE batches SET changed_at = changed_at - INTERVAL 1 HOUR, runner_until = changed_at");
@@ -69,7 +69,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void five_successes_end_that_wait() {
+    void five_successes_end_wait_for_first_results() {
         long id = shop.approved(tickets(11));
         send(1, 4, PAID);
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(10);
@@ -80,7 +80,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void later_on_26_rejections_among_50_pause_the_batch_although_newer_refunds_have_no_answer_yet() {
+    void batch_pauses_when_26_of_50_are_declined() {
         long id = shop.approved(tickets(95));
         send(1, 30, PAID);
         send(31, 80, RECEIVED);
@@ -104,7 +104,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void after_a_resume_the_same_cause_pauses_the_batch_only_when_its_failures_have_more_than_doubled() {
+    void resumed_batch_pauses_again_after_failures_double() {
         long id = shop.approved(tickets(35));
         send(1, 10, DECLINED);
         assertThat(shop.batch(id))
@@ -126,7 +126,7 @@ class BatchFailuresTest {
                 shop.runWithoutSends();
             }
             ProviderOutcome outcome = answer.apply(line);
-            shop.provider.answersNext(send -> new ProviderResult(outcome, new Response(outcome.word(), null, "{}")));
+            shop.provider.onNextCall(send -> new ProviderResult(outcome, new Response(outcome.word(), null, "{}")));
             shop.finish(shop.store.claim(shop.job("k-" + line)));
         }
         shop.runWithoutSends();
@@ -135,7 +135,7 @@ class BatchFailuresTest {
     private void rejectByWebhook(int firstLine, int lastLine) {
         for (int line = firstLine; line <= lastLine; line++) {
             long job = shop.job("k-" + line);
-            shop.store.evidenceArrived(
+            shop.store.storeWebhook(
                     job, new ProviderOutcome.Failed("pr-" + line, "not_found", ReviewReason.DECLINE_UNCLEAR), true);
             shop.finish(shop.store.claim(job));
         }

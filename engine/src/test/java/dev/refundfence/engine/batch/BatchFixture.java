@@ -199,7 +199,7 @@ public final class BatchFixture implements AutoCloseable {
 
     /** The provider declines the send of this submitted line for good. */
     void decline(String key) {
-        store.conclude(store.claimed(job(key)), NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
+        store.callAndWrite(store.claimed(job(key)), NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
     }
 
     Batch batch(long id) {

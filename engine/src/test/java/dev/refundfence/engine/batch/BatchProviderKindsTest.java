@@ -43,7 +43,7 @@ class BatchProviderKindsTest {
     // As at Adyen.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_top_up_pays_a_line_that_a_webhook_has_rejected_unless_its_batch_is_cancelled(boolean isCancelled) {
+    void top_up_retries_declined_line_unless_batch_cancelled(boolean isCancelled) {
         shop.sendTo(shop.provider, BatchFixture.CONTRACT.with(LookupPromise.NONE));
         long id = shop.approved(tickets(1));
         answerNext(new ProviderOutcome.Pending("pr-1", "received"));
@@ -51,8 +51,7 @@ class BatchProviderKindsTest {
         if (isCancelled) {
             shop.batches.cancel(id, ANN, null);
         }
-        shop.store.evidenceArrived(
-                shop.job("k-1"), new ProviderOutcome.Failed("pr-1", "low", INSUFFICIENT_BALANCE), true);
+        shop.store.storeWebhook(shop.job("k-1"), new ProviderOutcome.Failed("pr-1", "low", INSUFFICIENT_BALANCE), true);
         shop.runAndSend();
         assertThat(shop.outcomes(id)).containsOnly(entry(isCancelled ? CANCELLED : NEEDS_PERSON, 1));
 
@@ -64,11 +63,11 @@ class BatchProviderKindsTest {
 
     // As at Mollie.
     @Test
-    void a_line_that_the_provider_has_queued_for_funds_is_not_called_cancelled() {
+    void line_queued_at_provider_is_not_reported_cancelled() {
         long id = shop.approved(tickets(2));
         shop.runWithoutSends();
         var queued = new ArrayList<SendRequest>();
-        shop.provider.answersNext(send -> {
+        shop.provider.onNextCall(send -> {
             queued.add(send);
             return response(new ProviderOutcome.Pending("re-" + send.providerKey(), "queued", true));
         });
@@ -84,7 +83,7 @@ class BatchProviderKindsTest {
     }
 
     @Test
-    void all_that_is_left_stays_the_approved_amount_when_more_is_captured() {
+    void later_capture_does_not_raise_approved_full_refund() {
         var dashboard = new DashboardProvider(ACCOUNT);
         shop.sendTo(dashboard);
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);
@@ -108,7 +107,7 @@ class BatchProviderKindsTest {
     }
 
     private void answerNext(ProviderOutcome outcome) {
-        shop.provider.answersNext(send -> response(outcome));
+        shop.provider.onNextCall(send -> response(outcome));
     }
 
     private static ProviderResult response(ProviderOutcome outcome) {

@@ -103,7 +103,7 @@ class BatchReadsTest {
 
     @Test
     @Timeout(60)
-    void each_payment_takes_one_request_and_several_are_open_at_once() {
+    void reads_payments_concurrently_with_one_request_each() {
         askProvider();
         shop.requests = Thread::startVirtualThread;
         var allAreOpen = new Phaser(3);
@@ -117,7 +117,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void the_preview_knows_what_was_refunded_before_we_knew_the_payment() {
+    void preview_includes_refunds_made_before_registration() {
         askProvider();
         refunded.putAll(Map.of("debit-1", 10_000L, "debit-2", 9_000L, "debit-3", 750L));
 
@@ -135,7 +135,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void the_quota_counts_the_requests_that_the_adapter_has_made(int count) {
+    void quota_counts_actual_provider_requests(int count) {
         requestsPerFind = count;
         new ProviderControls(shop.store.transactions)
                 .change(LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "one request a second"));
@@ -155,7 +155,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void the_preview_applies_the_providers_limit(boolean isRegistered) {
+    void preview_applies_provider_refund_limit(boolean isRegistered) {
         askProvider();
         refundLimit = euros(5_500);
         isTotalSure = false;
@@ -171,7 +171,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void a_pending_refund_of_an_unregistered_payment_settles_no_line() {
+    void pending_external_refund_does_not_count_as_refunded() {
         askProvider();
         provider.make(null, 10_000).status = ReportedRefund.Status.PENDING;
         isTotalSure = false;
@@ -184,7 +184,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_line_that_fits_only_if_a_pending_refund_fails_is_undecided(boolean isRegistered) {
+    void line_depending_on_pending_refund_is_undecided(boolean isRegistered) {
         askProvider();
         provider.make(null, 6_000).status = ReportedRefund.Status.PENDING;
         isTotalSure = false;
@@ -199,7 +199,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void a_refund_whose_failure_no_webhook_has_reported_settles_no_line() {
+    void silently_failed_refund_does_not_count_as_refunded() {
         askProvider();
         register(ACCOUNT, 10_000);
         DashboardProvider.Refund byHand = provider.make(null, 10_000);
@@ -248,7 +248,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void all_leaves_out_a_lost_dispute() {
+    void full_refund_excludes_lost_dispute() {
         askProvider();
         isTotalSure = false;
         disputes.add(new Dispute("dp", List.of("debit-1"), Dispute.Status.LOST, euros(4_000), null));
@@ -259,7 +259,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void all_of_a_registered_payment_has_its_second_capture_and_lacks_a_refund_that_no_webhook_reported() {
+    void full_refund_uses_current_balance_from_provider() {
         askProvider();
         register(ACCOUNT, 4_000);
         shop.sendTo(provider);
@@ -277,7 +277,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void a_capture_that_the_provider_does_not_show_is_rejected_in_the_preview() {
+    void preview_rejects_capture_that_provider_does_not_confirm() {
         askProvider();
         captured = 4_500;
 
@@ -287,7 +287,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void a_file_cannot_raise_a_registered_capture() {
+    void file_cannot_raise_registered_capture() {
         register("debit-1", 4_500);
 
         long id = shop.approved(tickets(2));
@@ -298,7 +298,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void a_file_cannot_raise_a_capture_that_was_registered_after_its_check() {
+    void file_cannot_raise_capture_registered_after_check() {
         shop.approved(tickets(1));
         register("debit-1", 4_500);
 
@@ -309,7 +309,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void all_is_rejected_where_the_file_and_the_registration_differ_and_the_provider_cannot_say() {
+    void rejects_full_refund_when_capture_cannot_be_verified() {
         register("debit-1", 100_000);
 
         long id = shop.checked(ANN, List.of(carrying("all", "order-1", "debit-1", null)));
@@ -318,7 +318,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void one_rejected_request_is_repeated_at_once_and_no_other() {
+    void retries_only_failed_read_immediately() {
         askProvider();
         unanswered.add("debit-1");
 
@@ -328,7 +328,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void a_check_that_waits_asks_only_for_that_payment_and_only_when_its_pause_is_over() {
+    void waiting_check_rereads_only_failed_payment_after_delay() {
         askProvider();
         unanswered.addAll(List.of("debit-1", "debit-2", "debit-1"));
         long id = shop.upload(ANN, tickets(2));

@@ -35,7 +35,7 @@ class BatchRecoveryTest {
     private final Recovery recovery = shop.store.recovery();
 
     @Test
-    void batch_waits_until_nothing_was_lost() {
+    void batch_waits_until_data_loss_is_ruled_out() {
         long id = shop.approved(tickets(2));
         recovery.start(APPROVER);
 
@@ -82,7 +82,7 @@ class BatchRecoveryTest {
     }
 
     @Test
-    void line_that_was_sent_before_the_loss_is_booked() {
+    void line_sent_before_data_loss_is_recorded() {
         String payment = shop.store.payment();
         long id = shop.approved(List.of(line("k-1", payment, 6_000L)));
         reportLostSend(payment);
@@ -93,7 +93,7 @@ class BatchRecoveryTest {
     }
 
     @Test
-    void line_of_a_lost_file_is_booked_when_it_is_uploaded_again() {
+    void reuploading_lost_file_records_its_sent_refunds() {
         String payment = shop.store.payment();
         reportLostSend(payment);
         long id = shop.checked(ANN, List.of(line("k-1", payment, 6_000L)));

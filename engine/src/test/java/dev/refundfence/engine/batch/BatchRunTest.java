@@ -56,7 +56,7 @@ class BatchRunTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void two_runners_that_begin_the_same_chunk_store_it_once() {
+    void concurrent_runners_store_chunk_once() {
         long id = shop.upload(ANN, tickets(12));
         try (var late = afterReadingTheCursor(shop.runner()::checkUploadedBatches)) {
             assertThat(shop.runner().checkUploadedBatches()).isTrue();
@@ -82,7 +82,7 @@ class BatchRunTest {
     }
 
     @Test
-    void a_runner_may_die_before_or_after_any_commit() {
+    void batch_survives_runner_crash_around_any_commit() {
         long id = shop.upload(ANN, tickets(11));
         for (int survived = 0; shop.batch(id).state() != BatchState.FINISHED; survived++) {
             assertThat(survived).isLessThan(100);
@@ -98,7 +98,7 @@ class BatchRunTest {
     }
 
     @Test
-    void four_seconds_of_lines_are_in_flight() {
+    void runner_queues_four_seconds_worth_of_lines() {
         long id = approvedAndPastItsTrial(tickets(40));
         limitTo(4);
 
@@ -112,7 +112,7 @@ class BatchRunTest {
     }
 
     @Test
-    void a_line_for_all_and_a_single_request_agree_on_its_key_and_a_stale_request_under_another_is_rejected() {
+    void full_refund_line_and_api_request_share_key() {
         String payment = shop.store.payment();
         shop.approved(List.of(line("rest", payment, null)));
         shop.runAndSend();
@@ -122,8 +122,8 @@ class BatchRunTest {
         var stale = new ValidRefundRequest(
                 BatchFixture.key("other"), payment, new Money(3_000, "EUR"), none, null, false, 10_000L);
 
-        assertThat(shop.store.acceptances.accept(all)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
-        assertThat(shop.store.acceptances.accept(stale))
+        assertThat(shop.store.refundIntake.accept(all)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
+        assertThat(shop.store.refundIntake.accept(stale))
                 .hasFieldOrPropertyWithValue("code", RejectionCode.BALANCE_CHANGED);
         assertThat(shop.lines(shop.checked(ANN, List.of(line("rest", payment, null), line("more", payment, null)))))
                 .extracting(LineResult::verdict)
@@ -145,7 +145,7 @@ class BatchRunTest {
     }
 
     @Test
-    void open_refunds_do_not_grow_at_a_paused_provider() {
+    void paused_provider_stops_new_lines_from_queueing() {
         long id = approvedAndPastItsTrial(tickets(30));
         limitTo(1);
         shop.runWithoutSends();
@@ -153,7 +153,7 @@ class BatchRunTest {
 
         shop.controls.change(LEDGER, Change.PAUSE, new AuditInfo("ann", "an incident"));
         shop.finish(claimed);
-        IntStream.rangeClosed(11, 20).forEach(n -> shop.store.rows.goesBy(shop.job("k-" + n), "1 HOUR"));
+        IntStream.rangeClosed(11, 20).forEach(n -> shop.store.rows.advanceTime(shop.job("k-" + n), "1 HOUR"));
         shop.runAndSend();
 
         assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(10);
@@ -162,7 +162,7 @@ class BatchRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void open_refunds_do_not_grow_at_an_unreachable_provider(boolean mayHaveArrived) {
+    void unreachable_provider_stops_new_lines_from_queueing(boolean mayHaveArrived) {
         long id = approvedAndPastItsTrial(tickets(30));
         limitTo(1);
         shop.runWithoutSends();
@@ -172,7 +172,7 @@ class BatchRunTest {
 
         for (int round = 0; round < 3; round++) {
             for (int n = 11; n <= 20; n++) {
-                shop.provider.answersNext(send -> ScriptedGateway.silence(outage));
+                shop.provider.onNextCall(send -> ScriptedGateway.silence(outage));
                 takeTurns(shop.job("k-" + n), 1, "6 MINUTE");
             }
             shop.runWithoutSends();
@@ -194,7 +194,7 @@ class BatchRunTest {
     }
 
     @Test
-    void a_full_queue_at_one_provider_holds_up_no_line_of_another() {
+    void full_queue_does_not_block_other_providers() {
         String payment = shop.store.payment();
         var lines = new ArrayList<>(tickets(21));
         lines.add(line("elsewhere", payment, 1_500L));
@@ -228,7 +228,7 @@ class BatchRunTest {
     }
 
     @Test
-    void pause_stops_submitting() {
+    void paused_batch_submits_no_lines() {
         long id = shop.approved(tickets(12));
         shop.runWithoutSends();
 
@@ -244,7 +244,7 @@ class BatchRunTest {
     }
 
     @Test
-    void caller_cannot_end_an_operators_pause() {
+    void caller_cannot_resume_batch_paused_by_operator() {
         long id = shop.approved(tickets(1));
         shop.batches.pause(id, ANN);
 
@@ -254,7 +254,7 @@ class BatchRunTest {
     }
 
     @Test
-    void cancel_keeps_cancelling_until_all_refunds_have_ended() {
+    void cancel_continues_until_all_refunds_finish() {
         long id = shop.approved(tickets(12));
         shop.runWithoutSends();
         ClaimResult willBePaid = shop.store.claim(shop.job("k-1"));
@@ -265,7 +265,7 @@ class BatchRunTest {
         assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(2);
 
         shop.finish(willBePaid);
-        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
+        shop.provider.onNextCall(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
         shop.finish(willNotArrive);
         shop.runWithoutSends();
 
@@ -275,10 +275,10 @@ class BatchRunTest {
     }
 
     @Test
-    void a_cancel_ends_the_refunds_whose_sends_paid_nothing_but_not_one_whose_response_was_lost() {
+    void cancel_skips_refund_with_lost_response() {
         long id = shop.approved(tickets(3));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
-        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
+        shop.provider.onNextCall(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
         shop.provider.losesNextResponse();
         shop.runWithoutSends();
         List<String> keys = List.of("k-1", "k-2", "k-3");
@@ -287,7 +287,7 @@ class BatchRunTest {
         shop.batches.cancel(id, ANN, "wrong file");
         shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "for other refunds"));
         new LowBalances(shop.store.transactions).releaseToppedUp(10);
-        shop.store.rows.isDue(shop.job("k-3"));
+        shop.store.rows.makeDue(shop.job("k-3"));
         shop.runAndSend();
 
         assertThat(keys).map(shop::payouts).containsExactly(0L, 0L, 1L);
@@ -296,7 +296,7 @@ class BatchRunTest {
     }
 
     @Test
-    void cancel_closes_a_declined_line_without_a_top_up() {
+    void cancels_declined_line_without_waiting_for_funds() {
         long id = shop.approved(tickets(1));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();
@@ -308,11 +308,11 @@ class BatchRunTest {
     }
 
     @Test
-    void cancel_lets_a_send_without_a_response_finish() {
+    void cancel_lets_unanswered_send_finish() {
         long id = shop.approved(tickets(2));
         shop.runWithoutSends();
         long job = shop.job("k-1");
-        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.Unknown("http_502")));
+        shop.provider.onNextCall(send -> ScriptedGateway.silence(new ProviderOutcome.Unknown("http_502")));
         shop.finish(shop.store.claim(job));
         takeTurns(job, 2, "1 MINUTE");
         assertThat(shop.store.rows.job(job).getNextAction()).isEqualTo(NextAction.SEND);
@@ -327,13 +327,13 @@ class BatchRunTest {
 
     private void takeTurns(long job, int turns, String timeBeforeEach) {
         for (int turn = 0; turn < turns && shop.store.rows.job(job).getClosedAt() == null; turn++) {
-            shop.store.rows.goesBy(job, timeBeforeEach);
+            shop.store.rows.advanceTime(job, timeBeforeEach);
             shop.finish(shop.store.claim(job));
         }
     }
 
     @Test
-    void a_cancel_that_overtakes_a_chunk_keeps_it_from_being_accepted() {
+    void cancel_stops_chunk_that_is_being_submitted() {
         long id = shop.approved(tickets(2));
         try (var late = afterReadingTheCursor(shop.runner()::advanceStartedBatches)) {
             shop.batches.cancel(id, ANN, null);
@@ -346,7 +346,7 @@ class BatchRunTest {
     }
 
     @Test
-    void one_top_up_releases_the_rejected_refund_and_resumes_the_batch() {
+    void top_up_retries_declined_refund_and_resumes_batch() {
         long id = shop.approved(tickets(11));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();
@@ -363,7 +363,7 @@ class BatchRunTest {
     }
 
     @Test
-    void the_preview_compares_the_batch_with_what_is_left_of_the_daily_limit() {
+    void preview_compares_batch_with_remaining_daily_limit() {
         var reports = new BatchReports(
                 shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 6_000L, "TWD", 1L))));
         long id = shop.checked(ANN, tickets(3));
@@ -382,7 +382,7 @@ class BatchRunTest {
     }
 
     @Test
-    void the_daily_limit_pauses_the_acceptance_before_its_last_tenth_and_rejects_no_line() {
+    void batch_pauses_at_90_percent_of_daily_limit() {
         shop.dailyLimits = Map.of("EUR", 4_500L);
         long id = shop.approved(tickets(3));
         // One step, because a later one could fall on the next day.
@@ -400,7 +400,7 @@ class BatchRunTest {
     }
 
     private void declineNext(ProviderOutcome.Declined rejection) {
-        shop.provider.answersNext(
+        shop.provider.onNextCall(
                 send -> new ProviderGateway.ProviderResult(rejection, new Response("400", null, "{}")));
     }
 }

@@ -49,7 +49,7 @@ class CorrectedFileTest {
     private final long began = System.nanoTime();
 
     @Test
-    void the_corrected_file_pays_every_line_that_the_cancel_has_left() {
+    void corrected_file_refunds_all_cancelled_lines() {
         fixture.sendTo(provider, BatchFixture.CONTRACT);
         fixture.controls.change(LEDGER, new Change(null, 100.0, null), new AuditInfo("ann", "a short queue"));
 

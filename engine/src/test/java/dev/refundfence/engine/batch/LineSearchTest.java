@@ -11,15 +11,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.engine.MysqlLine;
+import dev.refundfence.engine.MysqlProxy;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.FoundLine.Position;
 import dev.refundfence.engine.batch.FoundLine.Status;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.report.AuditLog;
-import dev.refundfence.engine.report.PersonalContent;
-import dev.refundfence.engine.report.PersonalContent.ErasureResult;
+import dev.refundfence.engine.report.PersonalDataEraser;
+import dev.refundfence.engine.report.PersonalDataEraser.ErasureResult;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.List;
@@ -48,10 +48,10 @@ class LineSearchTest {
     private final Withdrawals withdrawals = new Withdrawals(fixture.store.transactions);
 
     /** With no retention period, so that every row has expired. */
-    private final PersonalContent content = new PersonalContent(fixture.store.transactions, Duration.ZERO);
+    private final PersonalDataEraser content = new PersonalDataEraser(fixture.store.transactions, Duration.ZERO);
 
     @Test
-    void finds_a_waiting_line_by_each_of_its_names() {
+    void finds_waiting_line_by_any_identifier() {
         started(JANE, JOHN);
 
         assertThat(List.of("#1001", "1001", "jane.doe@EXAMPLE.com", "jane", "K-1", "order-1", "Debit-1"))
@@ -64,7 +64,7 @@ class LineSearchTest {
     }
 
     @Test
-    void status_follows_the_batch() {
+    void line_status_follows_batch_status() {
         long id = checked(JANE);
         assertThat(keysFoundBy("jane")).isEmpty();
         assertThat(status(id, 1)).isEqualTo(Status.NOT_APPROVED);
@@ -85,7 +85,7 @@ class LineSearchTest {
     }
 
     @Test
-    void says_why_a_line_is_not_paid() {
+    void shows_why_line_was_not_refunded() {
         var sameAgain =
                 new BatchLine.Parsed(4, List.of("order-1", "", ""), carrying("k-3", "order-1", "debit-1", 1_500L));
         long id = started(JANE, JOHN, sameAgain, line(4, 99_000, "", ""), leftOut("debit-5"), JANE);
@@ -104,7 +104,7 @@ class LineSearchTest {
     }
 
     @Test
-    void wrong_file_points_to_the_corrected_one() {
+    void replaced_line_links_to_corrected_file() {
         long wrong = started(JANE);
         fixture.batches.cancel(wrong, ANN, "wrong amount");
         long corrected = started(line(1, 150, "", ""));
@@ -122,7 +122,7 @@ class LineSearchTest {
     }
 
     @Test
-    void paused_file_does_not_wait_for_a_line_that_a_newer_file_lists() {
+    void newer_file_replaces_line_of_paused_file() {
         long paused = started(JANE);
         fixture.batches.pause(paused, ANN);
         long corrected = started(line(1, 150, "", ""));
@@ -138,7 +138,7 @@ class LineSearchTest {
     }
 
     @Test
-    void failed_line_waits_again_under_its_successor() {
+    void failed_line_is_shown_waiting_under_retry_key() {
         long first = started(JANE);
         fixture.runWithoutSends();
         fixture.decline("k-1");
@@ -164,7 +164,7 @@ class LineSearchTest {
     }
 
     @Test
-    void line_does_not_own_another_customers_key() {
+    void line_ignores_other_customers_refund_with_same_key() {
         started(JANE);
         fixture.runAndSend();
         var sameKey = new BatchLine.Parsed(2, JOHN.cells(), carrying("k-1", "order-2", "debit-2", 1_500L));
@@ -176,7 +176,7 @@ class LineSearchTest {
     }
 
     @Test
-    void payment_registered_under_another_id_has_its_waiting_line() {
+    void finds_waiting_line_under_other_payment_id() {
         started(JANE, JOHN);
 
         registerJanesPaymentAs("shop-77");
@@ -203,7 +203,7 @@ class LineSearchTest {
     }
 
     @Test
-    void too_many_matches_keep_the_exact_one() {
+    void truncated_results_keep_exact_match() {
         started(IntStream.rangeClosed(1, 60)
                 .mapToObj(n -> line(n, 1_500, "", n == 60 ? "Li" : "Lisa " + n))
                 .toArray(BatchLine[]::new));
@@ -213,7 +213,7 @@ class LineSearchTest {
     }
 
     @Test
-    void large_batch_is_not_scanned() {
+    void search_does_not_scan_large_batch() {
         started(IntStream.rangeClosed(1, 5_000)
                 .mapToObj(n -> line(n, 1_500, "#" + (10_000 + n), "guest" + n + "@example.com"))
                 .toArray(BatchLine[]::new));
@@ -221,7 +221,7 @@ class LineSearchTest {
         // For some seconds the server's statistics still say that the tables are almost empty.
         fixture.store.asOwner("ANALYZE TABLE batch_lines, batch_verdicts");
 
-        try (var connection = new MysqlLine(fixture.store.server.hostAndPort());
+        try (var connection = new MysqlProxy(fixture.store.server.hostAndPort());
                 StoreFixture counted = fixture.store.over(connection)) {
             var lines = new LineSearch(counted.transactions);
             ToLongFunction<Runnable> rowsRead = query -> {

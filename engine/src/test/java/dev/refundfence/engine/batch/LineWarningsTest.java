@@ -50,7 +50,7 @@ class LineWarningsTest {
         String paidInDashboard = shop.store.payment();
         refundInDashboard(paidInDashboard, "by-support", 2_000);
         String rejected = shop.store.payment();
-        shop.store.acceptances.accept(StoreFixture.request("key_used", rejected, new Money(20_000, "EUR")));
+        shop.store.refundIntake.accept(StoreFixture.request("key_used", rejected, new Money(20_000, "EUR")));
         var showsRefund = new ExportFacts(false, null, true);
         long id = shop.checked(
                 ANN,
@@ -86,7 +86,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void line_without_may_be_paid_has_seen_no_external_money() {
+    void line_without_duplicate_warning_acknowledges_no_external_money() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "before-the-check", 800);
         long id = shop.checked(ANN, List.of(line("a", payment, 2_000L)));
@@ -100,7 +100,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void an_order_that_is_listed_three_times_is_paid_once_and_the_other_lines_stay_in_the_inbox() {
+    void order_listed_three_times_is_refunded_once() {
         long id = shop.checked(CALLER, List.of(attempt("a"), attempt("b"), attempt("c")));
         assertThat(shop.reports.preview(id).totals())
                 .extracting(Total::lines, Total::payments, Total::warned)
@@ -120,7 +120,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void unconfirmed_lines_are_paid_without_a_review_once_they_are_checked_again_and_confirmed() {
+    void rechecked_and_confirmed_lines_need_no_review() {
         long first = shop.approved(List.of(attempt("a"), attempt("b"), line("rest", "order-1", null)));
         shop.runAndSend();
         assertThat(shop.lines(first))
@@ -137,7 +137,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirmed_line_has_seen_its_preview(boolean byOperator) {
+    void confirming_line_acknowledges_external_money_in_preview(boolean byOperator) {
         String payment = shop.store.payment();
         refundInDashboard(payment, "part", 2_000);
         long id = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
@@ -151,7 +151,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void line_for_all_has_seen_its_preview() {
+    void full_refund_acknowledges_external_money_in_preview() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "part", 6_000);
         long id = shop.approved(List.of(line("rest", payment, null)));
@@ -182,7 +182,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void money_that_leaves_after_the_acceptance_stops_a_confirmed_line() {
+    void later_external_refund_stops_confirmed_line() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "shown", 3_000);
         long id = shop.checked(ANN, List.of(line("a", payment, 3_000L)));
@@ -197,7 +197,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirmed_line_has_seen_only_the_providers_total_at_the_preview(boolean hasMore) {
+    void confirmation_covers_only_provider_total_at_preview(boolean hasMore) {
         var dashboard = new DashboardProvider(ACCOUNT) {
             @Override
             public ProviderContract contract() {
@@ -216,7 +216,7 @@ class LineWarningsTest {
         shop.confirm(id, CALLER);
         shop.runAndSend();
 
-        assertThat(books("order-1").balance().outside()).isEqualTo(hasMore ? 6_000 : 5_000);
+        assertThat(books("order-1").balance().external()).isEqualTo(hasMore ? 6_000 : 5_000);
         assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(hasMore ? "possible_duplicate" : null);
         assertThat(dashboard.refunds).hasSize(2);
     }

@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.Transactions;
@@ -50,7 +50,7 @@ class PaymentIdsTest {
     // With the application's retries, because concurrent inserts of a payment have no common row to lock and may
     // deadlock.
     private final Registrations registrations = new Registrations(new Transactions(store.pool), shop.providers);
-    private final RefundRequests requests = new RefundRequests(store.acceptances, store.payments, registrations);
+    private final RefundRequests requests = new RefundRequests(store.refundIntake, store.payments, registrations);
 
     @Test
     void both_ids_share_one_balance() {
@@ -66,7 +66,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void request_under_the_second_id_repeats_the_files_refund() {
+    void request_under_second_id_repeats_batch_refund() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -77,7 +77,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void files_refund_stops_the_shops_duplicate() {
+    void batch_refund_stops_duplicate_from_shop() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -88,7 +88,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void carried_payment_adds_the_second_id() {
+    void payment_details_in_file_add_second_id() {
         payFromFile("debit-1", "debit-1");
 
         requests.accept(
@@ -106,7 +106,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void history_and_lost_dispute_reach_the_same_balance() {
+    void history_and_chargeback_reduce_same_balance() {
         payFromFile("debit-1", "debit-1");
         var voucher = new EarlierRefund(1_000, null, null, null, true);
         var at = new ValidPaymentRequest.ProviderRef(LEDGER, null, "debit-1");
@@ -117,7 +117,7 @@ class PaymentIdsTest {
         store.disputes.reportLoss(SHOP, "order-1", "dispute-1", 2_000L, false);
 
         assertThat(stored("debit-1").refundableMinor()).isEqualTo(4_000);
-        assertThat(eventPayloads("outside.booked"))
+        assertThat(eventPayloads("external.recorded"))
                 .isNotEmpty()
                 .allMatch(event -> event.matches(".*\"second_payment_id\": ?\"order-1\".*"));
     }
@@ -137,7 +137,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void payment_gets_no_third_id() {
+    void rejects_third_id_for_payment() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -145,7 +145,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void no_id_names_two_payments() {
+    void one_id_cannot_identify_two_payments() {
         payFromFile("A-1", "debit-1");
         register("debit-2", "debit-2", 10_000);
         register("order-1", "debit-1", 10_000);
@@ -197,7 +197,7 @@ class PaymentIdsTest {
     }
 
     @RepeatedTest(5)
-    void concurrent_repeats_both_succeed() {
+    void concurrent_identical_registrations_both_succeed() {
         register("debit-1", "debit-1", 10_000);
         Callable<String> registration = () -> register("order-1", "debit-1", 10_000);
 
@@ -206,7 +206,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void waiting_line_follows_the_shops_registration() {
+    void waiting_line_uses_payment_registered_by_shop() {
         shop.approved(List.of(carrying("ticket", "debit-1", "debit-1", 3_000L)));
         register("order-1", "debit-1", 10_000);
 
@@ -217,8 +217,8 @@ class PaymentIdsTest {
     }
 
     @Test
-    void line_stays_withdrawn_under_the_shops_id() {
-        var keys = new OccasionKeys("Late show");
+    void line_stays_cancelled_under_shops_payment_id() {
+        var keys = new OperationKeyGenerator("Late show");
         String key = keys.keyOf(LEDGER, "debit-1", null).value();
         shop.approved(List.of(carrying(key, "debit-1", "debit-1", 3_000L)));
         store.cancels.cancel(BatchFixture.key(key));
@@ -240,7 +240,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void only_the_first_registration_lowers_a_files_amount() {
+    void only_first_registration_can_lower_amount_from_file() {
         payFromFile("order-1", "debit-1");
 
         register("order-1", "debit-1", 4_500);
@@ -250,7 +250,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void rest_of_an_understated_payment_reaches_the_inbox() {
+    void remainder_of_understated_payment_appears_in_inbox() {
         shop.approved(List.of(carrying("ticket", "order-1", "debit-1", null)));
         shop.runAndSend();
 
@@ -264,7 +264,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void amount_stays_above_what_has_left() {
+    void amount_cannot_drop_below_refunded_total() {
         payFromFile("debit-1", "debit-1");
         StoredPayment before = stored("debit-1");
 
@@ -274,7 +274,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void amount_that_the_provider_showed_is_not_lowered() {
+    void amount_confirmed_by_provider_is_not_lowered() {
         var at = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
         store.paymentIntake.registerIfUnknown(new Payment(SHOP, "A-1", at, euros(10_000)), false);
 
@@ -284,7 +284,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void files_currency_is_corrected_if_nothing_was_sent() {
+    void currency_can_be_corrected_before_first_send() {
         submitFromFile("order-1", "debit-1");
         store.cancels.cancel(BatchFixture.key("ticket"));
         var dollars = new Money(9_000, "USD");
@@ -295,7 +295,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void files_provider_id_is_corrected_once_its_refund_has_ended_unpaid() {
+    void provider_id_can_be_corrected_after_unsuccessful_refund() {
         submitFromFile("order-1", "debit-9");
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(CONFLICT);
         store.cancels.cancel(BatchFixture.key("ticket"));
@@ -307,7 +307,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void paid_payment_keeps_its_provider_id_and_currency() {
+    void refunded_payment_keeps_provider_id_and_currency() {
         payFromFile("order-1", "debit-9");
 
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(CONFLICT);
@@ -316,7 +316,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void number_sign_is_ignored_only_for_an_unknown_id() {
+    void hash_prefix_is_ignored_only_for_unknown_id() {
         register("1001", "debit-1", 10_000);
         register("1002", "debit-2", 10_000);
         register("#1002", "debit-3", 10_000);
@@ -331,9 +331,9 @@ class PaymentIdsTest {
     }
 
     @Test
-    void occasion_pays_both_spellings_once() {
+    void id_with_and_without_hash_prefix_refunds_once() {
         register("1001", "debit-1", 10_000);
-        var keys = new OccasionKeys("Late show");
+        var keys = new OperationKeyGenerator("Late show");
         shop.approved(List.of(line(keys.keyOf("", "#1001", null).value(), "#1001", 1_000L)));
         shop.runAndSend();
 
@@ -391,7 +391,7 @@ class PaymentIdsTest {
     }
 
     private static List<String> together(Callable<String> one, Callable<String> other) {
-        return Together.run(List.of(one, other));
+        return Concurrently.run(List.of(one, other));
     }
 
     private static Money euros(long minor) {

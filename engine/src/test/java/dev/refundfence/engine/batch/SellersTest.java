@@ -97,23 +97,23 @@ class SellersTest {
     @CsvSource({
         "acct_band, seller: acct_band has no payment",
         "acct_typo, seller: acct_typo is not connected",
-        "club, seller must be the id of a connected account"
+        "club, seller must be the ID of a Stripe connected account"
     })
-    void a_wrong_seller_is_rejected_with_the_field_and_the_fix(String seller, String message) {
+    void invalid_seller_error_includes_field_and_fix(String seller, String message) {
         assertThat(rejection(registrations.register(payment(1, seller)))).startsWith(message);
         assertThat(store.payments.find(SHOP, "order-1")).isEmpty();
     }
 
     @Test
-    void a_provider_without_sellers_rejects_one() {
+    void rejects_seller_if_provider_has_no_sellers() {
         var withoutSellers = new Registrations(store.transactions, fixture.provider.alone());
 
         assertThat(rejection(withoutSellers.register(payment(1, CLUB))))
-                .isEqualTo("seller: ledger has no sellers; leave the field out");
+                .isEqualTo("seller: ledger does not support sellers. Omit the field");
     }
 
     @Test
-    void a_wrong_seller_that_passes_in_an_outage_pays_nothing_and_its_correction_frees_the_refund() {
+    void correcting_wrong_seller_unblocks_refund() {
         stripe.failAtGateway(request -> true);
         assertThat(ask(1, BAND)).isInstanceOf(IntakeResult.Accepted.class);
         stripe.failAtGateway(request -> false);
@@ -130,7 +130,7 @@ class SellersTest {
     }
 
     @Test
-    void a_key_and_a_sent_payment_keep_their_seller() {
+    void seller_cannot_change_after_refund_is_sent() {
         stripe.simulateLowBalance("pi_1");
         ask(1, CLUB);
         fixture.runAndSend();
@@ -144,7 +144,7 @@ class SellersTest {
     }
 
     @Test
-    void an_approval_covers_the_seller() {
+    void approval_is_tied_to_seller() {
         ask(1, null);
         var refund = store.rows.job(job(1));
         String without = Holds.approvalDigest(refund, store.rows.paymentOf(job(1)));
@@ -168,7 +168,7 @@ class SellersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"disconnects", "has its refunds queued", "has its refunds rejected"})
-    void a_seller_in_trouble_stops_no_other_line_of_a_batch_and_goes_on_afterwards(String trouble) {
+    void failing_seller_does_not_block_other_batch_lines(String trouble) {
         long batch = fixture.approved(lines());
         switch (trouble) {
             case "disconnects" -> stripe.disconnect(CLUB);
@@ -199,7 +199,7 @@ class SellersTest {
     }
 
     @Test
-    void a_check_rejects_a_disconnected_sellers_lines_without_waiting_and_shows_no_balance_of_the_platform() {
+    void check_rejects_lines_of_disconnected_seller_immediately() {
         stripe.showBalance(1, "EUR");
         stripe.disconnect(CLUB);
 
@@ -216,7 +216,7 @@ class SellersTest {
     }
 
     @Test
-    void a_line_is_rejected_if_its_payments_seller_was_corrected_after_the_check() {
+    void rejects_line_if_seller_changed_after_check() {
         registrations.register(payment(1, CLUB));
         long batch = fixture.approved(lines().subList(0, 1));
         registrations.correct(payment(1, null));
@@ -244,7 +244,7 @@ class SellersTest {
     }
 
     @Test
-    void a_queued_refund_whose_seller_disconnects_says_so_pages_nobody_and_reaches_review_after_seven_days() {
+    void disconnected_sellers_refund_needs_review_after_seven_days() {
         stripe.emptySellerBalance(CLUB);
         ask(1, CLUB);
         fixture.runAndSend();
@@ -269,7 +269,7 @@ class SellersTest {
     }
 
     @Test
-    void a_request_that_depends_on_a_disconnected_sellers_balance_keeps_its_key() {
+    void unreadable_seller_balance_does_not_use_up_key() {
         registrations.register(payment(1, CLUB));
         stripe.disconnect(CLUB);
         assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.PROVIDER_UNAVAILABLE);
@@ -279,7 +279,7 @@ class SellersTest {
     }
 
     @Test
-    void all_is_undecided_for_at_most_a_day_while_the_providers_total_lacks_a_refund() {
+    void incomplete_provider_total_delays_full_refund_one_day() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.hideAmountRefunded("pi_1");
@@ -296,7 +296,7 @@ class SellersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"was disputed", "is partly captured", "lists its released rest", "is ordinary"})
-    void all_is_undecided_only_while_the_list_still_shows_a_refund_that_has_left_the_total(String charge) {
+    void full_refund_waits_while_list_and_total_disagree(String charge) {
         switch (charge) {
             case "was disputed" -> stripe.dispute("pi_1", "won");
             case "is partly captured" -> stripe.captureFirstPart("pi_1", 10_000, 14_000, "EUR");
@@ -318,7 +318,7 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"23, true", "25, false"})
-    void a_line_for_all_of_an_unregistered_payment_is_undecided_for_at_most_a_day(int hours, boolean isUndecided) {
+    void unregistered_payment_delays_full_refund_at_most_one_day(int hours, boolean isUndecided) {
         stripe.capture("pi_1", 10_000, "EUR");
         stripe.refundByOtherSystemAgo("pi_1", 500, Duration.ofDays(3));
         stripe.refundByOtherSystemAgo("pi_1", 2_500, Duration.ofHours(hours));
@@ -335,7 +335,7 @@ class SellersTest {
     }
 
     @Test
-    void all_is_undecided_if_its_own_read_lists_a_dashboard_refund_that_the_total_lacks() {
+    void full_refund_waits_if_total_omits_dashboard_refund() {
         registrations.register(payment(1, CLUB));
         stripe.refundInDashboard("pi_1", 2_500);
         stripe.hideAmountRefunded("pi_1");
@@ -345,8 +345,7 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"8, 8, RUNNING, 14", "2, 14, PAUSED, 10", "14, 14, PAUSED, 10"})
-    void rejections_pause_a_batch_unless_they_are_of_one_seller_among_several(
-            int linesEach, int rejected, BatchState state, int accepted) {
+    void one_sellers_declines_do_not_pause_mixed_batch(int linesEach, int rejected, BatchState state, int accepted) {
         IntFunction<String> seller = n -> "acct_organiser" + (n - 1) / linesEach;
         IntStream.rangeClosed(1, 14)
                 .forEach(n -> stripe.captureDirectCharge(seller.apply(n), "pi_" + n, 10_000, "EUR", 0));
@@ -369,11 +368,11 @@ class SellersTest {
                 null,
                 true,
                 null);
-        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, Requester.SHOP);
+        return new RefundRequests(store.refundIntake, store.payments, registrations).accept(request, Requester.SHOP);
     }
 
     @Test
-    void a_destination_charge_waits_for_the_balance_of_its_seller() {
+    void destination_charge_refund_waits_for_seller_balance() {
         stripe.captureDestinationCharge("pi_20", 10_000, "EUR", 0);
         stripe.emptySellerBalance(FakeStripe.DESTINATION);
         stripe.emptySellerBalance(CLUB);
@@ -392,7 +391,7 @@ class SellersTest {
     }
 
     @Test
-    void a_sellers_event_counts_only_for_a_payment_that_is_registered_with_that_seller() {
+    void seller_event_affects_only_that_sellers_payments() {
         registrations.register(payment(1, CLUB));
         registrations.register(payment(2, null));
 
@@ -408,7 +407,7 @@ class SellersTest {
     }
 
     @Test
-    void a_sellers_thin_event_has_a_known_refund_looked_up_only_if_it_is_that_sellers() {
+    void thin_event_triggers_lookup_only_for_matching_seller() {
         ask(1, CLUB);
         fixture.runAndSend();
         String refund = stripe.refundIds("pi_1").getFirst();
@@ -425,7 +424,7 @@ class SellersTest {
     }
 
     @Test
-    void a_thin_event_of_a_sellers_own_refund_is_shown_to_operators_once_and_holds_up_no_send() {
+    void sellers_own_refund_event_does_not_block_sends() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.refundInDashboard("pi_1", 1_500);
@@ -449,7 +448,7 @@ class SellersTest {
     }
 
     private void deliver(WebhookMessage.OfSeller webhook) {
-        new WebhookInbox(store.transactions).store(new WebhookInbox.Reading(webhooks(), webhook), List.of());
+        new WebhookInbox(store.transactions).store(new WebhookInbox.ParsedWebhook(webhooks(), webhook), List.of());
     }
 
     private List<String> orphans() {
@@ -465,7 +464,7 @@ class SellersTest {
     }
 
     @Test
-    void a_seller_who_copies_the_key_of_anothers_refund_changes_only_its_own_payment() {
+    void copied_key_cannot_affect_another_sellers_refund() {
         ask(1, CLUB);
         registrations.register(payment(9, BAND));
         var copied = new ReportedRefund(
@@ -517,7 +516,7 @@ class SellersTest {
                 new Money(1_500, "EUR"),
                 ValidRefundRequest.Extras.NONE,
                 payment(number, seller));
-        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, Requester.SHOP);
+        return new RefundRequests(store.refundIntake, store.payments, registrations).accept(request, Requester.SHOP);
     }
 
     private long job(int number) {

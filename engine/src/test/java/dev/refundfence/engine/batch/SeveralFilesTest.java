@@ -25,7 +25,7 @@ class SeveralFilesTest {
     private final Withdrawals withdrawals = new Withdrawals(shop.store.transactions);
 
     @Test
-    void file_that_starts_last_is_responsible_even_if_uploaded_first() {
+    void last_started_file_takes_over_shared_line() {
         long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
         shop.batches.markHandled(wrong, "ann", 1, "wrong amount");
@@ -38,7 +38,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void resumed_file_leaves_its_line_to_the_corrected_one() {
+    void resumed_file_leaves_line_to_corrected_file() {
         long wrong = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.pause(wrong, ANN);
         long right = shop.approved(List.of(ticket("k-1", 450L)));
@@ -55,7 +55,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void line_that_was_left_to_a_cancelled_file_is_in_the_inbox() {
+    void line_replaced_by_cancelled_file_appears_in_inbox() {
         long right = shop.approved(tickets(1));
         long second = shop.approved(tickets(2));
         shop.batches.cancel(second, ANN, "the first batch pays them");
@@ -72,7 +72,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void line_stays_in_the_inbox_if_its_key_is_reused_for_another_payment() {
+    void line_stays_in_inbox_when_key_is_reused() {
         long first = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.cancel(first, ANN, "too early");
 
@@ -83,8 +83,8 @@ class SeveralFilesTest {
     }
 
     @Test
-    void withdrawal_reaches_a_file_that_is_already_checked() {
-        var show = new OccasionKeys("show");
+    void cancelling_line_affects_already_checked_file() {
+        var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
         shop.batches.cancel(first, ANN, "the tickets are missing");
@@ -100,7 +100,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void withdrawing_a_successor_waives_the_failed_refund() {
+    void cancelling_retry_waives_original_failed_refund() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -142,8 +142,8 @@ class SeveralFilesTest {
     }
 
     @Test
-    void withdrawn_order_is_not_paid_under_the_keys_of_its_items() {
-        var show = new OccasionKeys("show");
+    void cancelled_order_is_not_refunded_under_item_keys() {
+        var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
         withdrawals.withdrawLine(first, 1, "ann", "took a voucher");
@@ -157,7 +157,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void all_does_not_grow_by_a_withdrawn_line() {
+    void cancelled_line_does_not_increase_full_refund() {
         long id = shop.checked(ANN, List.of(ticket("k-1", 3_000L), ticket("k-2", null)));
         withdrawals.cancel(key("k-1"));
 
@@ -171,7 +171,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void line_that_shares_its_key_cannot_be_withdrawn() {
+    void line_with_shared_key_cannot_be_cancelled() {
         long id = shop.approved(List.of(ticket("k-1", 4_500L), carrying("k-1", "order-2", "debit-2", 3_000L)));
 
         assertThat(withdrawals.withdrawLine(id, 1, "ann", "took a voucher"))

@@ -23,7 +23,7 @@ class StuckBatchTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void a_failing_check_is_reported_after_two_minutes_and_until_it_moves() {
+    void reports_check_that_fails_for_two_minutes() {
         long broken = shop.upload(ANN, tickets(1));
         shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
         shop.checked(ANN, List.of(carrying("other", "order-2", "debit-2", 1_500L)));
@@ -39,7 +39,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void a_failing_acceptance_is_reported_while_other_batches_are_paid() {
+    void reports_failing_batch_while_others_progress() {
         long broken = shop.approved(tickets(1));
         shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
         shop.approved(List.of(carrying("other", "order-2", "debit-2", 1_500L)));
@@ -55,7 +55,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void a_batch_that_moves_or_waits_for_its_refunds_or_for_a_person_is_not_stuck() {
+    void progressing_or_waiting_batch_is_not_stuck() {
         long id = shop.approved(tickets(11));
         letTimePass();
         shop.runner().advanceStartedBatches();
@@ -73,7 +73,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void lines_that_no_runner_accepts_are_reported_when_the_queue_has_run_dry() {
+    void reports_unsubmitted_lines_once_queue_is_empty() {
         long id = shop.approved(tickets(11));
         shop.runWithoutSends();
         shop.sendRound();
@@ -84,7 +84,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void batch_that_no_runner_ends_is_reported() {
+    void reports_batch_that_never_finishes() {
         long id = shop.approved(tickets(1));
         shop.runWithoutSends();
         shop.batches.cancel(id, ANN, null);
@@ -99,7 +99,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void only_progress_keeps_other_runners_away() {
+    void runner_without_progress_allows_takeover() {
         long id = shop.approved(tickets(11));
         shop.lease = Duration.ofHours(1);
         shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");

@@ -45,7 +45,7 @@ class UnpaidLinesTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void the_lines_of_a_cancelled_batch_are_checked_again_and_those_that_were_queued_get_successor_keys() {
+    void recheck_gives_cancelled_refunds_new_retry_keys() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(11));
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(11);
 
@@ -65,7 +65,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void every_file_arrives_at_the_same_successor_key() {
+    void all_files_derive_same_retry_key() {
         long original = shop.cancelledWithItsFirstLinesQueued(tickets(1));
 
         for (long id : List.of(shop.checked(ANN, tickets(1)), shop.checkedAgain(original, ANN))) {
@@ -79,11 +79,11 @@ class UnpaidLinesTest {
         assertThat(shop.payouts("k-1:again")).isOne();
         assertThat(shop.outcomes(secondExport)).containsOnly(entry(SKIPPED, 1));
         assertThat(shop.batch(shop.checkedAgain(secondExport, ANN)).lines()).isZero();
-        assertThat(shop.lines(original).getFirst().message()).endsWith("requested as k-1:again");
+        assertThat(shop.lines(original).getFirst().message()).endsWith("submitted as k-1:again");
     }
 
     @Test
-    void a_successor_that_ends_unpaid_has_a_successor_even_if_its_key_is_long() {
+    void failed_retry_with_long_key_gets_another_key() {
         String longKey = "k".repeat(120);
         long id = shop.cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
         long second = shop.checkedAgain(id, ANN);
@@ -101,7 +101,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void refund_that_was_paid_another_way_has_no_successor() {
+    void refund_paid_another_way_gets_no_retry_key() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(2));
         shop.store.asOwner("UPDATE refund_jobs SET state = 'paid_another_way', failure_code = 'already_paid'"
                 + " WHERE operation_key = 'k-1'");
@@ -112,7 +112,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void corrected_file_outranks_the_handled_mark_of_the_wrong_one() {
+    void underpaid_line_reaches_inbox_despite_earlier_handled_mark() {
         long wrong = shop.approved(ticketsOf(450, 12));
         shop.runWithoutSends();
         shop.finish(shop.store.claim(shop.job("k-1")));
@@ -134,9 +134,9 @@ class UnpaidLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void key_that_was_rejected_is_in_the_inbox_until_it_is_confirmed(boolean byOperator) {
+    void line_with_rejected_key_needs_confirmation(boolean byOperator) {
         String payment = shop.store.payment();
-        shop.store.acceptances.accept(
+        shop.store.refundIntake.accept(
                 StoreFixture.request("a", payment, new Money(byOperator ? 1_500 : 20_000, "EUR")));
         if (byOperator) {
             shop.store.transactions.write(sql -> {
@@ -164,7 +164,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void a_corrected_file_takes_its_lines_out_of_the_inbox_but_not_one_whose_key_has_paid_another_amount() {
+    void corrected_file_clears_inbox_except_for_amount_conflicts() {
         long wrong = shop.approved(
                 List.of(carrying("a", "order-1", "debit-1", 450L), carrying("b", "order-2", "debit-2", 45_000L)));
         shop.runAndSend();
@@ -180,7 +180,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void a_refund_that_ends_unpaid_brings_its_batch_back_although_others_are_open_but_no_line_that_was_handled() {
+    void failed_refund_returns_running_batch_to_inbox() {
         long id = shop.approved(
                 List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
@@ -201,7 +201,7 @@ class UnpaidLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_file_that_comes_again_after_its_cause_is_mended_gets_a_new_preview(boolean wasStarted) {
+    void reuploaded_file_gets_new_preview_after_fix(boolean wasStarted) {
         List<BatchLine.Request> file = List.of(line("a", "order-1", 1_500L));
         long first = shop.checked(CALLER, file);
         if (wasStarted) {
@@ -221,8 +221,10 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void a_customer_who_got_a_tenth_stays_in_the_inbox_and_gets_the_rest_of_all() {
-        String key = new OccasionKeys("festival").keyOf(LEDGER, "debit-1", null).value();
+    void underpaid_customer_stays_in_inbox_and_gets_remainder() {
+        String key = new OperationKeyGenerator("festival")
+                .keyOf(LEDGER, "debit-1", null)
+                .value();
         shop.approved(List.of(carrying(key, "order-1", "debit-1", 1_000L)));
         shop.runAndSend();
         List<BatchLine.Request> file = List.of(line(key, "order-1", null));
@@ -243,7 +245,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void wrong_file_cannot_pay_a_line_that_the_corrected_file_lists() {
+    void replaced_file_cannot_refund_corrected_line() {
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(carrying("a", "order-1", "debit-1", 4_500L)));
 
         long corrected = shop.approved(List.of(line("a", "order-1", 450L)));
@@ -257,7 +259,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void mark_does_not_cover_a_failure_that_the_operator_has_not_seen() {
+    void marking_handled_fails_if_new_line_failed_meanwhile() {
         long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -268,7 +270,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void newer_file_shows_a_later_failure_of_a_line_that_it_has_skipped() {
+    void newer_file_shows_later_failure_of_skipped_line() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         long newer = shop.approved(List.of(line("k-1", "order-1", 1_500L), line("b", "no-such-order", 100L)));
@@ -297,7 +299,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void an_author_cannot_approve_her_lines_after_a_colleague_has_checked_them_again() {
+    void author_cannot_approve_lines_rechecked_by_colleague() {
         long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), BOB);
 
         assertThat(shop.start(again, ANN)).hasFieldOrPropertyWithValue("reason", Batches.RejectionReason.OWN_BATCH);
@@ -305,7 +307,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void only_a_reviewer_checks_an_operators_batch_again_and_not_while_lines_wait() {
+    void recheck_needs_reviewer_and_no_waiting_lines() {
         long id = shop.approved(tickets(1));
 
         assertThat(List.of(
@@ -318,7 +320,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void unpaid_lines_are_counted_and_copied_across_chunks_and_an_erased_one_is_rejected() {
+    void recheck_copies_unpaid_lines_across_chunks() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(1));
         IntStream.range(0, 501).forEach(n -> lines.add(line("unknown-" + n, "no-such-order", 100L)));
         long id = shop.checked(CALLER, lines);
@@ -337,7 +339,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void refund_that_the_check_cannot_see_stops_the_line() {
+    void refund_missed_by_check_still_stops_line() {
         long wrong = shop.approved(tickets(1));
         shop.batches.cancel(wrong, ANN, "wrong file");
         shop.runWithoutSends();

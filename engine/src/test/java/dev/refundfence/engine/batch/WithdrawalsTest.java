@@ -46,7 +46,7 @@ class WithdrawalsTest {
         "OPERATOR_BY_LINE, false",
         "OPERATOR_BY_LINE, true"
     })
-    void line_is_withdrawn_while_its_batch_is_paused(Way way, boolean isSubmitted) {
+    void cancels_line_of_paused_batch(Way way, boolean isSubmitted) {
         long id = shop.approved(tickets(2));
         if (isSubmitted) {
             shop.runWithoutSends();
@@ -74,7 +74,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void line_that_is_withdrawn_from_a_preview_leaves_its_sum() {
+    void cancelled_line_reduces_preview_total() {
         long id = shop.checked(ANN, tickets(2));
 
         withdrawals.cancel(key("k-1"));
@@ -89,7 +89,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void tombstone_alone_stops_the_line() {
+    void cancelled_key_stops_line_after_crash() {
         long id = shop.approved(tickets(2));
 
         // As if the process had died before it marked the line.
@@ -102,7 +102,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void line_stays_withdrawn_in_a_recheck_and_in_a_new_file(boolean isSubmitted) {
+    void line_stays_cancelled_in_recheck_and_new_file(boolean isSubmitted) {
         long id = shop.approved(tickets(2));
         if (isSubmitted) {
             shop.runWithoutSends();
@@ -125,7 +125,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void used_up_key_is_withdrawn_before_any_file_has_its_successor(boolean hasFailed) {
+    void cancelling_failed_key_blocks_future_retry(boolean hasFailed) {
         long id = shop.approved(tickets(1));
         shop.runWithoutSends();
         if (hasFailed) {
@@ -149,7 +149,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @CsvSource({"k-1, false", "k-1, true", "k-1:again, false", "k-1:again, true"})
-    void either_key_withdraws_a_line_under_its_successor(String key, boolean isSubmitted) {
+    void original_or_retry_key_cancels_line(String key, boolean isSubmitted) {
         long again = shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN);
         shop.start(again, BOB);
         if (isSubmitted) {
@@ -165,7 +165,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void cancel_of_a_key_reports_that_its_successor_was_paid() {
+    void cancel_reports_that_retry_was_already_refunded() {
         shop.start(shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN), BOB);
         shop.runAndSend();
 
@@ -174,7 +174,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void operator_cannot_withdraw_what_no_file_lists() {
+    void operator_cannot_cancel_key_missing_from_all_files() {
         long id = shop.approved(tickets(1));
 
         assertThat(withdrawals.cancelAsOperator(key("k-2"), "ann")).isInstanceOf(CancellationResult.NotFound.class);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Databases;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A step is {@code status:dispute:amount:time}, about a payment of 100 minor units. */
+/** Each step is {@code status:dispute:amount:time}, and applies to a payment of 100 minor units. */
 @Tag("service")
 class DisputesTest {
     private static final Origin SOURCE = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
@@ -52,14 +52,14 @@ class DisputesTest {
         "lost:a:-:2,                                     0 free",
         "lost:a:9223372036854775807:2 lost:b:120:2,      0 free"
     })
-    void reports_and_the_registration_come_to_the_same_in_any_order(String reports, String expected) {
+    void result_does_not_depend_on_report_order(String reports, String expected) {
         Random random = new Random(reports.hashCode());
         for (int round = 0; round < 6; round++) {
             List<String> steps = new ArrayList<>(List.of(("register " + reports).split(" ", -1)));
             Collections.shuffle(steps, random);
             String id = UUID.randomUUID().toString();
 
-            steps.forEach(step -> take(id, step));
+            steps.forEach(step -> applyStep(id, step));
 
             assertThat(balance(id)).as("%s", steps).isEqualTo(expected);
         }
@@ -73,10 +73,11 @@ class DisputesTest {
         "lost:a:30:3 lost:a:70:2 register, AWAITED",
         "lost:a:30:2 lost:a:30:3 register, NOT_NEEDED"
     })
-    void two_amounts_of_one_loss_from_before_the_registration_need_a_read(String steps, PaymentBooks.ReadState read) {
+    void conflicting_loss_amounts_before_registration_trigger_provider_check(
+            String steps, PaymentBooks.ReadState read) {
         String id = UUID.randomUUID().toString();
 
-        Stream.of(steps.split(" ")).forEach(step -> take(id, step));
+        Stream.of(steps.split(" ")).forEach(step -> applyStep(id, step));
 
         PaymentBooks books = store.transactions.read(sql ->
                 LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), id).books());
@@ -84,33 +85,33 @@ class DisputesTest {
     }
 
     @Test
-    void report_that_meets_the_registration_is_not_missed() {
+    void dispute_reported_during_registration_is_applied() {
         for (int round = 0; round < 10; round++) {
             String id = UUID.randomUUID().toString();
             List<String> steps = List.of("register", "lost:a:30:2", "open:b:20:1");
 
-            Together.run(steps.stream()
-                    .map(step -> Together.call(() -> take(id, step)))
+            Concurrently.run(steps.stream()
+                    .map(step -> Concurrently.call(() -> applyStep(id, step)))
                     .toList());
 
             assertThat(balance(id)).isEqualTo("70 disputed");
         }
     }
 
-    /** With the application's retries, because the two reports have no common row to lock and may deadlock. */
+    /** Uses the application's transaction retries, because the two reports have no common row to lock and may deadlock. */
     @Test
-    void report_without_a_payment_that_meets_the_first_report_is_not_missed() {
+    void concurrent_report_without_payment_id_is_applied() {
         try (HikariDataSource two = Databases.pool(store.login(), "two", 2)) {
             Transactions retrying = new Transactions(two);
             for (int round = 0; round < 10; round++) {
                 String id = UUID.randomUUID().toString();
-                take(id, "register");
+                applyStep(id, "register");
                 var loss = new Dispute(
                         id, List.of(), Dispute.Status.LOST, new Money(30, "EUR"), Instant.ofEpochSecond(1_796_040_002));
 
-                Together.run(List.of(
-                        Together.call(() -> take(retrying, id, "open:" + id + ":30:1")),
-                        Together.call(() -> (Object) new EvidenceInbox(retrying).store(SOURCE, loss))));
+                Concurrently.run(List.of(
+                        Concurrently.call(() -> applyStep(retrying, id, "open:" + id + ":30:1")),
+                        Concurrently.call(() -> (Object) new EvidenceInbox(retrying).store(SOURCE, loss))));
 
                 assertThat(balance(id)).isEqualTo("70 free");
             }
@@ -118,16 +119,16 @@ class DisputesTest {
     }
 
     @Test
-    void the_callers_mark_and_the_providers_dispute_each_end_only_by_their_own_word() {
-        take("pay", "register");
-        take("pay", "open:a:30:1");
+    void caller_flag_and_provider_dispute_are_cleared_independently() {
+        applyStep("pay", "register");
+        applyStep("pay", "open:a:30:1");
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", true);
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", false);
         store.disputes.reportLoss(StoreFixture.SHOP, "pay", "other", 10L, false);
         assertThat(balance("pay")).isEqualTo("90 disputed");
 
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", true);
-        take("pay", "won:a:30:2");
+        applyStep("pay", "won:a:30:2");
         assertThat(balance("pay")).isEqualTo("90 disputed");
 
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", false);
@@ -136,8 +137,8 @@ class DisputesTest {
 
     @Test
     void caller_cannot_undo_a_lost_dispute() {
-        take("pay", "register");
-        take("pay", "lost:a:30:2");
+        applyStep("pay", "register");
+        applyStep("pay", "lost:a:30:2");
 
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", false);
 
@@ -145,15 +146,15 @@ class DisputesTest {
     }
 
     @Test
-    void report_takes_no_more_statements_after_many_lost_disputes() {
-        take("pay", "register");
+    void query_count_per_report_does_not_grow_with_disputes() {
+        applyStep("pay", "register");
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Transactions session = new Transactions(one);
             List<Long> counts = new ArrayList<>();
             for (int n = 0; n < 20; n++) {
-                long before = selects(session);
-                take(session, "pay", "lost:d" + n + ":1:2");
-                counts.add(selects(session) - before);
+                long before = countSelects(session);
+                applyStep(session, "pay", "lost:d" + n + ":1:2");
+                counts.add(countSelects(session) - before);
             }
 
             assertThat(counts.getLast()).isPositive().isEqualTo(counts.get(1));
@@ -161,33 +162,33 @@ class DisputesTest {
         assertThat(balance("pay")).isEqualTo("80 free");
     }
 
-    /** It once read all of the payment's refunds, so that a thousand of them took every processor. */
+    /** Regression test: a claim used to load all of the payment's refunds, so a thousand refunds saturated every CPU. */
     @Test
-    void claim_takes_no_more_statements_after_a_lost_dispute() {
-        take("pay", "register");
+    void lost_dispute_adds_no_queries_to_a_claim() {
+        applyStep("pay", "register");
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Transactions session = new Transactions(one);
-            // Both measured claims then have another open refund beside them.
-            selectsOfAClaim(session, "first");
-            long plain = selectsOfAClaim(session, "before");
-            take("pay", "lost:a:1:2");
+            // This gives both measured claims another open refund on the same payment.
+            countSelectsOfClaim(session, "first");
+            long plain = countSelectsOfClaim(session, "before");
+            applyStep("pay", "lost:a:1:2");
 
-            assertThat(selectsOfAClaim(session, "after")).isPositive().isEqualTo(plain);
+            assertThat(countSelectsOfClaim(session, "after")).isPositive().isEqualTo(plain);
         }
     }
 
-    private long selectsOfAClaim(Transactions session, String key) {
+    private long countSelectsOfClaim(Transactions session, String key) {
         ValidRefundRequest request = StoreFixture.request(key, "pay", new Money(5, "EUR"));
-        store.acceptances.accept(request);
+        store.refundIntake.accept(request);
         var claims =
                 new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);
-        long before = selects(session);
+        long before = countSelects(session);
         assertThat(claims.claim(request.key(), UUID.randomUUID(), null).result())
-                .isEqualTo(ClaimResult.Result.CLAIMED);
-        return selects(session) - before;
+                .isEqualTo(ClaimResult.Status.CLAIMED);
+        return countSelects(session) - before;
     }
 
-    private static long selects(Transactions session) {
+    private static long countSelects(Transactions session) {
         return session.read(
                 sql -> sql.fetchSingle("SHOW SESSION STATUS LIKE 'Com_select'").get(1, Long.class));
     }
@@ -197,11 +198,11 @@ class DisputesTest {
         return payment.refundableMinor() + (payment.disputed() ? " disputed" : " free");
     }
 
-    private Object take(String id, String step) {
-        return take(store.transactions, id, step);
+    private Object applyStep(String id, String step) {
+        return applyStep(store.transactions, id, step);
     }
 
-    private Object take(Transactions transactions, String id, String step) {
+    private Object applyStep(Transactions transactions, String id, String step) {
         Payment.ProviderRef at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, id);
         if (step.equals("register")) {
             return store.paymentIntake.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));

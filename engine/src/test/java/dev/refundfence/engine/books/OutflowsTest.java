@@ -35,28 +35,28 @@ class OutflowsTest {
     }
 
     @Test
-    void outside_money_closes_the_balance_once_and_its_reversal_opens_it() {
-        prove(Status.SUCCEEDED, new Money(3_000, "EUR"));
-        prove(Status.SUCCEEDED, new Money(3_000, "EUR"));
+    void external_refund_lowers_balance_once_until_reversed() {
+        reportVerified(Status.SUCCEEDED, new Money(3_000, "EUR"));
+        reportVerified(Status.SUCCEEDED, new Money(3_000, "EUR"));
 
         assertThat(balance().refundableMinor()).isEqualTo(7_000);
-        assertThat(store.acceptances.accept(StoreFixture.request(payment, 7_001)))
+        assertThat(store.refundIntake.accept(StoreFixture.request(payment, 7_001)))
                 .isNotInstanceOf(IntakeResult.Accepted.class);
 
-        prove(Status.FAILED, new Money(3_000, "EUR"));
+        reportVerified(Status.FAILED, new Money(3_000, "EUR"));
 
         assertThat(balance().refundableMinor()).isEqualTo(10_000);
         assertThat(new UndeliveredEvents(store.transactions).waiting(null, 100))
                 .filteredOn(event -> event.operationKey().equals("re-" + payment))
                 .extracting(UndeliveredEvent::type)
-                .containsExactly("outside.booked", "outside.reversed");
+                .containsExactly("external.recorded", "external.reversed");
     }
 
     @Test
-    void outside_money_on_top_of_a_reservation_is_excess_until_that_refund_ends() {
+    void excess_over_captured_amount_clears_when_refund_is_cancelled() {
         long job = store.accepted(payment);
 
-        hint(new Money(9_000, "EUR"));
+        reportUnverified(new Money(9_000, "EUR"));
         assertThat(balance().excessMinor()).isEqualTo(500);
 
         store.cancels.cancel(store.rows.key(job));
@@ -65,49 +65,49 @@ class OutflowsTest {
     }
 
     @Test
-    void an_amount_that_is_unknown_or_of_another_currency_closes_the_whole_balance() {
-        hint(null);
+    void unknown_amount_or_currency_blocks_whole_balance() {
+        reportUnverified(null);
         assertThat(balance().refundableMinor()).isZero();
 
-        hint(new Money(1, "USD"));
+        reportUnverified(new Money(1, "USD"));
         assertThat(balance().refundableMinor()).isZero();
 
-        prove(Status.SUCCEEDED, new Money(1, "EUR"));
+        reportVerified(Status.SUCCEEDED, new Money(1, "EUR"));
         assertThat(balance().refundableMinor()).isEqualTo(9_999);
     }
 
     @Test
-    void hints_only_raise_the_amount_and_a_proof_sets_it() {
-        hint(new Money(3_000, "EUR"));
-        hint(new Money(1_000, "EUR"));
+    void unverified_report_can_raise_amount_but_not_lower_it() {
+        reportUnverified(new Money(3_000, "EUR"));
+        reportUnverified(new Money(1_000, "EUR"));
         assertThat(balance().externalMinor()).isEqualTo(3_000);
 
-        hint(new Money(4_000, "EUR"));
+        reportUnverified(new Money(4_000, "EUR"));
         assertThat(balance().externalMinor()).isEqualTo(4_000);
 
-        prove(Status.SUCCEEDED, new Money(2_000, "EUR"));
-        hint(new Money(5_000, "EUR"));
+        reportVerified(Status.SUCCEEDED, new Money(2_000, "EUR"));
+        reportUnverified(new Money(5_000, "EUR"));
         assertThat(balance().externalMinor()).isEqualTo(2_000);
     }
 
     @Test
-    void more_gone_than_captured_is_a_case_only_while_it_is_confirmed() {
+    void confirmed_over_refund_opens_case_for_operators() {
         Money tooMuch = new Money(10_001, "EUR");
-        hint(tooMuch);
+        reportUnverified(tooMuch);
         assertThat(store.rows.openCases(payment)).isEmpty();
 
-        prove(Status.SUCCEEDED, tooMuch);
+        reportVerified(Status.SUCCEEDED, tooMuch);
         assertThat(store.rows.openCases(payment)).containsExactly("exceeds_captured");
 
-        prove(Status.FAILED, tooMuch);
+        reportVerified(Status.FAILED, tooMuch);
         assertThat(store.rows.openCases(payment)).isEmpty();
     }
 
-    private void hint(Money amount) {
+    private void reportUnverified(Money amount) {
         Reports.hint(store, refund(Status.SUCCEEDED, amount));
     }
 
-    private void prove(Status status, Money amount) {
+    private void reportVerified(Status status, Money amount) {
         Reports.prove(store, refund(status, amount));
     }
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The payment's lock comes first, and a transaction waits for no second one. The fixture repeats no transaction after a deadlock. */
+/**
+ * A transaction locks the payment first and never waits for a second lock. The fixture does not retry after a deadlock, so a deadlock fails
+ * the test.
+ */
 @Tag("service")
 class PaymentLockTest {
     static StoreFixture store;
@@ -36,7 +39,7 @@ class PaymentLockTest {
     }
 
     @Test
-    void claim_waits_for_the_payment_and_holds_no_lock_on_its_refund_meanwhile() {
+    void claim_locks_payment_before_refund() {
         long job = store.accepted();
         CompletableFuture<ClaimResult> claim = store.transactions.write(sql -> {
             lockPaymentOf(sql, job);
@@ -48,17 +51,17 @@ class PaymentLockTest {
             return waiting;
         });
 
-        assertThat(claim.join().result()).isEqualTo(ClaimResult.Result.CLAIMED);
+        assertThat(claim.join().result()).isEqualTo(ClaimResult.Status.CLAIMED);
     }
 
     @Test
-    void late_response_waits_for_the_payment_and_holds_no_lock_on_its_refund_meanwhile() {
-        Fence late = store.sending();
-        store.takenOver(late);
+    void late_response_locks_payment_before_refund() {
+        Fence late = store.newStartedSend();
+        store.takeOver(late);
         var stored = store.transactions.write(sql -> {
             lockPaymentOf(sql, late.jobId());
             var waiting = CompletableFuture.supplyAsync(
-                    () -> store.answered(late, NextAction.SEND, StoreFixture.succeeded(late)),
+                    () -> store.storeResponse(late, NextAction.SEND, StoreFixture.succeeded(late)),
                     Thread::startVirtualThread);
             String waitsForPayment =
                     "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'select `payments`%for update'";
@@ -75,7 +78,7 @@ class PaymentLockTest {
     }
 
     @Test
-    void two_transactions_that_want_each_others_payment_both_commit() {
+    void locking_payments_in_opposite_order_does_not_deadlock() {
         long one = store.accepted();
         long other = store.accepted();
         var bothHoldTheirFirst = new CountDownLatch(2);
@@ -86,7 +89,7 @@ class PaymentLockTest {
         boolean second = lockBoth(other, one, bothHoldTheirFirst, tries);
 
         assertThat(List.of(first.join(), second)).containsOnly(true);
-        assertThat(tries).as("at least one has started again").hasValueGreaterThan(2);
+        assertThat(tries).as("at least one transaction has restarted").hasValueGreaterThan(2);
     }
 
     private static boolean lockBoth(long first, long second, CountDownLatch bothHoldTheirFirst, AtomicInteger tries) {

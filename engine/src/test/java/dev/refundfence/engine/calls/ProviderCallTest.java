@@ -39,8 +39,8 @@ class ProviderCallTest {
     static StoreFixture store;
 
     private final ScriptedGateway provider = new ScriptedGateway();
-    private final LossyDataSource line = new LossyDataSource(store.pool);
-    private final Worker worker = new Worker(line.dataSource(), provider);
+    private final LossyDataSource database = new LossyDataSource(store.pool);
+    private final Worker worker = new Worker(database.dataSource(), provider);
 
     @BeforeAll
     static void migrate() {
@@ -58,8 +58,8 @@ class ProviderCallTest {
     }
 
     @Test
-    void send_is_made_once_and_its_response_is_stored_before_it_is_reported() {
-        Fence fence = store.held();
+    void send_calls_provider_once_and_stores_response() {
+        Fence fence = store.newClaim();
         ProviderOutcome report = worker.send(fence);
         assertThat(report).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
@@ -67,22 +67,22 @@ class ProviderCallTest {
     }
 
     @Test
-    void response_for_a_refund_that_the_database_has_lost_counts_on_its_payment() {
-        Fence fence = store.held();
+    void response_for_missing_refund_counts_as_external_money() {
+        Fence fence = store.newClaim();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
-        provider.answersNext(send -> {
+        provider.onNextCall(send -> {
             store.asOwner("DELETE FROM refund_jobs WHERE id = " + fence.jobId());
             return provider.carryOut(send);
         });
-        ProviderOutcome heard = worker.send(fence);
+        ProviderOutcome outcome = worker.send(fence);
         assertThat(store.payments.externalMoney(StoreFixture.SHOP, payment, 10))
                 .extracting(entry -> entry.outflow().reference())
-                .containsExactly(heard.namedRefundId());
+                .containsExactly(outcome.namedRefundId());
     }
 
     @Test
-    void a_missing_response_leaves_no_observation_only_the_attempts_outcome() {
-        Fence fence = store.held();
+    void lost_response_is_recorded_as_unknown_outcome() {
+        Fence fence = store.newClaim();
         provider.losesNextResponse();
         assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
         assertThat(store.rows.observations(fence.jobId())).isEmpty();
@@ -90,33 +90,33 @@ class ProviderCallTest {
     }
 
     @Test
-    void stall_longer_than_the_slack_between_begin_call_and_request_sends_nothing_and_says_so() {
+    void stall_beyond_the_limit_prevents_the_send() {
         assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY.plusNanos(1)))
-                .isEqualTo(
-                        new ProviderOutcome.NotSent(StopReason.STALLED, "the worker stalled after begin-call", null));
+                .isEqualTo(new ProviderOutcome.NotSent(
+                        StopReason.STALLED, "the worker stalled before it could call the provider", null));
         assertThat(provider.requests()).isEmpty();
     }
 
     @Test
-    void stall_of_just_the_slack_sends() {
+    void stall_exactly_at_the_limit_still_sends() {
         assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY)).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
-    void time_that_begin_call_itself_takes_counts_as_a_stall() {
-        Fence fence = store.held();
+    void slow_begin_call_transaction_counts_as_stall() {
+        Fence fence = store.newClaim();
         try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
             worker.stalls(ProviderContract.MAX_START_DELAY.plusNanos(1));
             assertThat(slow.goOn())
                     .isEqualTo(new ProviderOutcome.NotSent(
-                            StopReason.STALLED, "the worker stalled after begin-call", null));
+                            StopReason.STALLED, "the worker stalled before it could call the provider", null));
         }
         assertThat(provider.requests()).isEmpty();
     }
 
     private ProviderOutcome sendAfterStalling(Duration stall) {
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         try (Paused<ProviderOutcome> begun = Paused.at(PausePoint.CALL_BEGUN, () -> worker.send(fence))) {
             worker.stalls(stall);
             return begun.goOn();
@@ -124,9 +124,9 @@ class ProviderCallTest {
     }
 
     @Test
-    void begin_call_whose_commit_is_uncertain_makes_no_call() {
-        Fence fence = store.held();
-        line.loseNextAnswerTo("commit");
+    void lost_commit_ack_prevents_the_provider_call() {
+        Fence fence = store.newClaim();
+        database.loseNextResponseTo("commit");
         assertThatThrownBy(() -> worker.send(fence)).isInstanceOf(CommitUnknownException.class);
         assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
         assertThat(provider.requests()).isEmpty();
@@ -134,8 +134,8 @@ class ProviderCallTest {
     }
 
     @Test
-    void copy_of_the_same_execution_does_not_call() {
-        Fence fence = store.held();
+    void duplicate_activity_does_not_call_provider_again() {
+        Fence fence = store.newClaim();
         try (Paused<ProviderOutcome> first = Paused.at(PausePoint.BEFORE_REQUEST, () -> worker.send(fence))) {
             assertThat(worker.send(fence)).isEqualTo(new Unknown("already_sent"));
             assertThat(provider.requests()).isEmpty();
@@ -146,8 +146,8 @@ class ProviderCallTest {
     }
 
     @Test
-    void request_that_cannot_be_rendered_begins_nothing() {
-        Fence fence = store.held();
+    void request_that_cannot_be_built_is_not_sent() {
+        Fence fence = store.newClaim();
         provider.cannotRender();
         assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_INVALID));
         assertThat(provider.requests()).isEmpty();
@@ -156,10 +156,10 @@ class ProviderCallTest {
     }
 
     @Test
-    void late_response_of_a_superseded_holder_is_kept() {
-        Fence old = store.held();
+    void late_response_is_stored_after_takeover() {
+        Fence old = store.newClaim();
         try (Paused<ProviderOutcome> late = Paused.at(PausePoint.RESPONSE_RECEIVED, () -> worker.send(old))) {
-            store.takenOver(old);
+            store.takeOver(old);
             late.goOn();
         }
         assertThat(store.rows.observations(old.jobId())).containsExactly("send 1 succeeded");
@@ -168,7 +168,7 @@ class ProviderCallTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rejections")
-    void call_that_may_not_begin_sends_nothing_and_reports(Supplier<Fence> arranged, ProviderOutcome report) {
+    void stopped_call_sends_nothing_and_returns_the_reason(Supplier<Fence> arranged, ProviderOutcome report) {
         Fence fence = arranged.get();
         assertThat(worker.send(fence)).isEqualTo(report);
         assertThat(provider.requests()).isEmpty();
@@ -177,11 +177,14 @@ class ProviderCallTest {
     static Stream<Arguments> rejections() {
         return Stream.of(
                 rejection("superseded", () -> superseded(), null),
-                rejection("already begun", () -> store.sending(), new Unknown("already_sent")),
+                rejection("already begun", () -> store.newStartedSend(), new Unknown("already_sent")),
                 rejection(
                         "key too old",
                         ProviderCallTest::withAnOldKey,
-                        new NotSent(StopReason.LOOK_UP_FIRST, "the provider may have forgotten the key", null)),
+                        new NotSent(
+                                StopReason.LOOK_UP_FIRST,
+                                "the idempotency key may have expired at the provider",
+                                null)),
                 rejection(
                         "paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_rejected", null)),
                 rejection(
@@ -191,7 +194,7 @@ class ProviderCallTest {
                 rejection(
                         "lease too short",
                         () -> nearlyOver(),
-                        new NotSent(StopReason.STALLED, "the lease would end during the call", null)));
+                        new NotSent(StopReason.STALLED, "the worker's lease would expire during the call", null)));
     }
 
     private static Arguments rejection(String name, Supplier<Fence> arranged, ProviderOutcome report) {
@@ -199,39 +202,39 @@ class ProviderCallTest {
     }
 
     private static Fence superseded() {
-        Fence old = store.held();
-        store.takenOver(old);
+        Fence old = store.newClaim();
+        store.takeOver(old);
         return old;
     }
 
     private static Fence withAnOldKey() {
-        Fence first = store.sending();
+        Fence first = store.newStartedSend();
         store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
         store.rows.changeTime(first.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
         return store.claimed(first.jobId());
     }
 
     private static Fence paused() {
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         store.rows.pauseSends("credentials_rejected");
         return fence;
     }
 
     private static Fence disputed() {
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         store.rows.dispute(store.rows.job(fence.jobId()).getPaymentId());
         return fence;
     }
 
     private static Fence nearlyOver() {
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
         return fence;
     }
 
     @Test
     void altered_request_is_never_sent() {
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         long job = fence.jobId();
         store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);
 
@@ -244,13 +247,13 @@ class ProviderCallTest {
     }
 
     @Test
-    void rejected_credentials_pause_the_providers_sends_and_nothing_else_does() {
+    void rejected_credentials_pause_sends_but_rate_limit_does_not() {
         ProviderControls switches = new ProviderControls(store.transactions);
-        provider.answersNext(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
-        worker.send(store.held());
+        provider.onNextCall(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
+        worker.send(store.newClaim());
         assertThat(switches.get(StoreFixture.LEDGER).sendsPaused()).isFalse();
-        provider.answersNext(send -> ScriptedGateway.silence(new NotSent(StopReason.CREDENTIALS_REJECTED)));
-        worker.send(store.held());
+        provider.onNextCall(send -> ScriptedGateway.silence(new NotSent(StopReason.CREDENTIALS_REJECTED)));
+        worker.send(store.newClaim());
         assertThat(switches.get(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_rejected");
     }
 }

@@ -36,33 +36,33 @@ public final class ScriptedGateway implements ProviderGateway {
     private volatile ProviderOutcome.@Nullable NotSent readFailure;
     private volatile Function<SendRequest, String> renderer = send -> "refund " + send.providerKey();
 
-    /** What arrived, in order: "send" or "lookup", and the provider key. */
+    /** The requests that arrived, in order. Each is "send" or "lookup", followed by the idempotency key. */
     public List<String> requests() {
         return requests;
     }
 
-    /** How often money was moved under that provider key. */
+    /** How many times the provider has paid a refund with this idempotency key. */
     public long movements(String providerKey) {
         return movements.stream().filter(providerKey::equals).count();
     }
 
     /** Scripts the result of the next call, send or lookup. */
-    public void answersNext(Function<SendRequest, ProviderResult> answer) {
-        script.add(answer);
+    public void onNextCall(Function<SendRequest, ProviderResult> respond) {
+        script.add(respond);
     }
 
-    /** The next send is executed, and its response is lost. */
+    /** Pays the next send, but loses its response. */
     public void losesNextResponse() {
-        answersNext(send -> {
+        onNextCall(send -> {
             var lost = carryOut(send);
             return silence(new Unknown("cut_after_" + lost.outcome().word()));
         });
     }
 
-    /** From now on rendering a request throws. */
+    /** Makes every later attempt to build a request throw. */
     void cannotRender() {
         renderer = send -> {
-            throw new IllegalArgumentException("no words for " + send.providerPaymentId());
+            throw new IllegalArgumentException("cannot build a request for " + send.providerPaymentId());
         };
     }
 
@@ -70,13 +70,13 @@ public final class ScriptedGateway implements ProviderGateway {
         contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
     }
 
-    /** Only its contract says so. */
+    /** Declares in the contract that payments can be read. Reading them is not implemented. */
     public ScriptedGateway readingPayments() {
         contract = StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), true));
         return this;
     }
 
-    /** Every search for a payment fails for this reason. */
+    /** Makes every search for a payment fail for this reason. */
     public ScriptedGateway failingToFindPayments(StopReason reason) {
         readFailure = new ProviderOutcome.NotSent(reason);
         return readingPayments();
@@ -144,20 +144,20 @@ public final class ScriptedGateway implements ProviderGateway {
     @Override
     public ProviderResult send(SendRequest send) {
         requests.add("send " + send.providerKey());
-        return answer(send, this::carryOut);
+        return respond(send, this::carryOut);
     }
 
     @Override
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
         requests.add("lookup " + send.providerKey());
-        return answer(
+        return respond(
                 send,
-                asked -> movements(asked.providerKey().value()) > 0
-                        ? done(asked)
+                request -> movements(request.providerKey().value()) > 0
+                        ? done(request)
                         : new ProviderResult(new NotFound("by_key"), new Response("404", null, "{}")));
     }
 
-    private ProviderResult answer(SendRequest send, Function<SendRequest, ProviderResult> usual) {
+    private ProviderResult respond(SendRequest send, Function<SendRequest, ProviderResult> usual) {
         Function<SendRequest, ProviderResult> scripted = script.poll();
         return (scripted == null ? usual : scripted).apply(send);
     }

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The database goes away while the provider is being called. */
+/** The database becomes unavailable during a provider call. */
 @Tag("service")
 class UnstoredResultTest {
     static StoreFixture store;
     private final ScriptedGateway provider = new ScriptedGateway();
-    private final LossyDataSource line = new LossyDataSource(store.pool);
-    private final Worker worker = new Worker(line.dataSource(), provider);
+    private final LossyDataSource database = new LossyDataSource(store.pool);
+    private final Worker worker = new Worker(database.dataSource(), provider);
 
     @BeforeAll
     static void migrate() {
@@ -41,41 +41,40 @@ class UnstoredResultTest {
     }
 
     @Test
-    void write_fails_until_the_call_result_is_stored_and_then_evaluates_it() {
-        Fence fence = sentIntoAnOutage(provider::carryOut);
+    void write_fails_until_provider_response_is_stored() {
+        Fence fence = sendDuringOutage(provider::carryOut);
         assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
-        line.refuseConnections(0);
+        database.refuseConnections(0);
         assertThat(worker.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(worker.call.unstoredResultCount()).isZero();
     }
 
     @Test
-    void superseded_write_does_not_roll_the_call_result_back() {
-        Fence old = sentIntoAnOutage(provider::carryOut);
-        Fence newest = store.takenOver(old);
-        line.refuseConnections(0);
+    void stale_workers_write_still_stores_its_response() {
+        Fence old = sendDuringOutage(provider::carryOut);
+        Fence newest = store.takeOver(old);
+        database.refuseConnections(0);
         assertThat(worker.write(old)).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(worker.lookUpAndWrite(newest).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
-    void call_result_is_stored_when_the_database_is_back_even_if_another_worker_has_written()
-            throws InterruptedException {
-        Fence fence = sentIntoAnOutage(provider::carryOut);
+    void response_is_stored_when_database_recovers() throws InterruptedException {
+        Fence fence = sendDuringOutage(provider::carryOut);
         assertThat(new Worker(store.pool, provider).write(fence).refund().nextAction())
                 .isEqualTo(RECONCILE);
-        worker.news.clear();
-        line.refuseConnections(0);
-        assertThat(worker.news.poll(1, TimeUnit.MINUTES)).isInstanceOf(MetricEvent.EvidenceStored.class);
+        worker.metrics.clear();
+        database.refuseConnections(0);
+        assertThat(worker.metrics.poll(1, TimeUnit.MINUTES)).isInstanceOf(MetricEvent.EvidenceStored.class);
         assertThat(store.rows.unread(fence.jobId())).hasSize(1);
     }
 
     @Test
-    void call_result_whose_commit_is_uncertain_is_stored_again_and_is_there_once() {
-        Fence fence = store.held();
-        provider.answersNext(send -> {
-            line.loseNextAnswerTo("commit");
+    void response_is_stored_once_after_lost_commit_ack() {
+        Fence fence = store.newClaim();
+        provider.onNextCall(send -> {
+            database.loseNextResponseTo("commit");
             return provider.carryOut(send);
         });
         assertThat(worker.sendAndWrite(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
@@ -83,17 +82,17 @@ class UnstoredResultTest {
     }
 
     @Test
-    void not_sent_is_kept_too_so_that_no_lookup_is_needed() {
-        Fence fence = sentIntoAnOutage(send -> ScriptedGateway.silence(new NotSent("connection_refused")));
-        line.refuseConnections(0);
+    void not_sent_result_survives_outage_and_avoids_lookup() {
+        Fence fence = sendDuringOutage(send -> ScriptedGateway.silence(new NotSent("connection_refused")));
+        database.refuseConnections(0);
         assertThat(worker.write(fence).refund().nextAction()).isEqualTo(SEND);
     }
 
-    private Fence sentIntoAnOutage(Function<SendRequest, ProviderResult> answer) {
-        Fence fence = store.held();
-        provider.answersNext(send -> {
-            line.refuseConnections(Integer.MAX_VALUE);
-            return answer.apply(send);
+    private Fence sendDuringOutage(Function<SendRequest, ProviderResult> respond) {
+        Fence fence = store.newClaim();
+        provider.onNextCall(send -> {
+            database.refuseConnections(Integer.MAX_VALUE);
+            return respond.apply(send);
         });
         worker.send(fence);
         assertThat(worker.call.unstoredResultCount()).isEqualTo(1);

@@ -7,17 +7,17 @@ import dev.refundfence.refund.Fence;
 import java.util.List;
 import java.util.Map;
 
-/** Opens the activities' provider call to the tests of other packages, which have no Temporal context. */
+/** Lets tests in other packages make provider calls without Temporal. */
 public final class WithoutTemporal {
 
     private WithoutTemporal() {}
 
-    /** Begin-call, the call itself, and storing its result. */
+    /** Runs begin-call, calls the provider, and stores the result. */
     public static void make(ProviderCall call, Fence fence, NextAction kind) {
         call.make(fence, kind);
     }
 
-    /** Makes the account's due lookups and reads, as the dispatcher does, until none is due or the provider turns us away. */
+    /** Runs the account's due lookups and payment reads as the dispatcher does, until none is due or the provider requires a pause. */
     public static void lookupDue(OutflowCalls calls, Transactions transactions, String provider, String account) {
 
         for (int round = 0; round < 100; round++) {

@@ -25,14 +25,14 @@ import javax.sql.DataSource;
 
 /** One worker: the real steps with their own database connection, and a clock that moves only when a test moves it. */
 public final class Worker {
-    final BlockingQueue<MetricEvent> news = new LinkedBlockingQueue<>();
+    final BlockingQueue<MetricEvent> metrics = new LinkedBlockingQueue<>();
     final ProviderCall call;
     public final WorkerSteps steps;
     private final AtomicLong nanos = new AtomicLong();
     public final Claims claims;
 
     public Worker(DataSource database, ScriptedGateway provider) {
-        Transactions transactions = new Transactions(database, news::add);
+        Transactions transactions = new Transactions(database, metrics::add);
         FencedCalls calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         claims = new Claims(
@@ -61,7 +61,7 @@ public final class Worker {
         return call.make(fence, NextAction.SEND);
     }
 
-    /** Ends the claim as the workflow does after a call that has failed or timed out. */
+    /** Ends the claim as the workflow does after a call has failed or timed out. */
     public WriteResult write(Fence fence) {
         return write(fence, Verdict.RESCHEDULE);
     }

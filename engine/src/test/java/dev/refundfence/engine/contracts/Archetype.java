@@ -13,49 +13,38 @@ import java.util.Map;
 
 /** Typical kinds of provider. Whatever a kind does not set is as in {@link ProviderContract#NO_GUARANTEES}. */
 public enum Archetype {
-    REPLAYS_EVERY_RESPONSE(
-            "a key that replays every answer",
-            key(Duration.ofHours(24), Resend.REPLAYS_EVERY_RESPONSE)
-                    .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
-                    .with(terms(false))),
-    STORES_NO_REJECTIONS(
-            "a key that does not store rejections",
-            key(Duration.ofHours(24), Resend.REPLAYS_ACCEPTED)
-                    .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
-                    .with(terms(false))),
-    EXECUTES_FAILED_AGAIN(
-            "a key under which a failed refund is executed again",
-            key(Duration.ofDays(365), Resend.EXECUTES_FAILED_AGAIN)
-                    .with(soon(LookupWay.MERCHANT_REFERENCE, LookupWay.LIST_BY_PAYMENT))
-                    .with(terms(false))),
-    SHORT_KEY_LIFE(
-            "a short key life",
-            key(Duration.ofHours(2), Resend.REPLAYS_ACCEPTED)
-                    .with(soon(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
-                    .with(terms(false))),
-    LISTS_ONLY_AND_LATE(
-            "lookup by list only, and late; the key's life is not published",
-            key(Duration.ZERO, Resend.REPLAYS_ACCEPTED)
-                    .with(LookupPromise.by(LookupWay.LIST_BY_PAYMENT))
-                    .with(terms(false))),
-    WEBHOOK_ONLY(
-            "reports results by webhook only",
-            key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true))),
-    NEITHER_KEY_NOR_LOOKUP("neither key nor lookup", ProviderContract.NO_GUARANTEES),
-    RETURNS("refunds may be returned", REPLAYS_EVERY_RESPONSE.contract);
-
-    private final String description;
+    /** Replays every response to a repeated idempotency key. */
+    REPLAYS_EVERY_RESPONSE(key(Duration.ofHours(24), Resend.REPLAYS_EVERY_RESPONSE)
+            .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
+            .with(terms(false))),
+    /** Replays accepted requests, but processes a declined request again. */
+    STORES_NO_REJECTIONS(key(Duration.ofHours(24), Resend.REPLAYS_ACCEPTED)
+            .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
+            .with(terms(false))),
+    /** Executes a failed refund again if its key is repeated. */
+    EXECUTES_FAILED_AGAIN(key(Duration.ofDays(365), Resend.EXECUTES_FAILED_AGAIN)
+            .with(soon(LookupWay.MERCHANT_REFERENCE, LookupWay.LIST_BY_PAYMENT))
+            .with(terms(false))),
+    /** Forgets an idempotency key after two hours. */
+    SHORT_KEY_LIFE(key(Duration.ofHours(2), Resend.REPLAYS_ACCEPTED)
+            .with(soon(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
+            .with(terms(false))),
+    /** Shows refunds only in a delayed list, and does not document how long it keeps a key. */
+    LISTS_ONLY_AND_LATE(key(Duration.ZERO, Resend.REPLAYS_ACCEPTED)
+            .with(LookupPromise.by(LookupWay.LIST_BY_PAYMENT))
+            .with(terms(false))),
+    /** Reports results only by webhook. */
+    WEBHOOK_ONLY(key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true))),
+    /** Has neither idempotency keys nor lookups. */
+    NEITHER_KEY_NOR_LOOKUP(ProviderContract.NO_GUARANTEES),
+    /** A paid refund may later be returned. */
+    RETURNS(REPLAYS_EVERY_RESPONSE.contract);
 
     @SuppressWarnings("ImmutableEnumChecker") // ProviderContract is deeply immutable.
     private final ProviderContract contract;
 
-    Archetype(String description, ProviderContract contract) {
-        this.description = description;
+    Archetype(ProviderContract contract) {
         this.contract = contract;
-    }
-
-    public String description() {
-        return description;
     }
 
     public ProviderContract contract() {

@@ -17,10 +17,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code docs/reference/provider-contracts.md}: the shipped contracts, and what each kind of provider does after a lost response. */
+/** The text of {@code docs/reference/provider-contracts.md}: the built-in contracts, and what happens after a lost response. */
 public final class ContractsPage {
 
     static final String REWRITE = "./refunds test -pl engine -am -Dtest=ContractsPageTest -Drefunds.rewrite-docs=true";
+
+    private static final Map<String, String> MEANINGS = Map.ofEntries(
+            Map.entry("key-alphabet", "Format of the idempotency key"),
+            Map.entry("key-length", "Maximum key length"),
+            Map.entry("key-life", "How long the provider remembers a key"),
+            Map.entry("resend", "How the provider handles a repeated key"),
+            Map.entry("lookup-ways", "Ways to look up a refund"),
+            Map.entry("visibility-delay", "Time until lookups show a new refund"),
+            Map.entry("not-found-times", "Empty lookups needed to confirm that a refund does not exist"),
+            Map.entry("not-found-span", "Minimum time those lookups must span"),
+            Map.entry("max-requests-per-lookup", "Maximum HTTP requests per lookup"),
+            Map.entry("max-in-flight", "How long after sending a request may still be processed"),
+            Map.entry("polling", "Delays between lookups of a pending refund"),
+            Map.entry("polling-with-webhooks", "The same delays if webhooks are configured"),
+            Map.entry("pending-for", "Time until a pending refund needs review"),
+            Map.entry("unknown-for", "Time until an unknown outcome needs review"),
+            Map.entry("connect-timeout", "HTTP connect timeout"),
+            Map.entry("read-timeout", "HTTP response timeout"),
+            Map.entry("requests-per-second", "Rate limit"),
+            Map.entry("webhook-is-proof", "Whether a verified webhook is trusted"),
+            Map.entry("partial", "Whether partial refunds are supported"),
+            Map.entry("exponents", "Decimal places per currency"),
+            Map.entry("reads-payment", "Whether the payment is fetched first"));
 
     private ContractsPage() {}
 
@@ -37,58 +60,59 @@ public final class ContractsPage {
         return all;
     }
 
+    /** The providers that have a page in docs/providers. The ledger's values are explained in {@link LedgerContract} instead. */
+    static List<String> externalProviders() {
+        return SHIPPED.keySet().stream().filter(type -> !type.equals("ledger")).toList();
+    }
+
     static String text() {
         return """
             # Provider contracts
 
-            Generated from the contracts; a test fails if it differs. To regenerate it:
+            A *contract* lists what Refund Fence assumes about a payment provider, such as how long it remembers an idempotency key.
+            The contract determines when a refund is looked up, when it is safe to send again, and when it needs manual review.
+            Each provider's page gives the sources for its most important values: %s.
+            To support another provider, see [Add a provider](../how-to/add-a-provider.md).
 
-                %s
+            ## Values
 
-            A contract states what we assume of a provider, and the [refund policy](refund-policy.md) decides by it. The column "silent" has
-            the safe defaults for whatever a provider does not document. Each provider's page gives the sources of its values: %s.
-            For another provider, see [adding a provider](../how-to/add-a-provider.md).
-
-            Safety rests on three rows. `key-life` is how long the provider remembers a key, and `resend` what it does with a repeated one:
-            "replays accepted" means that repeating an accepted request pays nothing more.
-            `max-in-flight` is the longest time after which a request may still be executed. No real provider documents that, so it is our estimate.
-
-            **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
-            minutes. A pending refund is polled at the `polling` delays for `pending-for`. After either limit the refund goes to review.
-            While `webhook-secrets` is set, a webhook ends the wait, and the longer delays of `polling-with-webhooks` only make up for a lost one.
-            Lookups that confirm absence lead to a resend or a review instead, as the second table shows. A provider without lookups gets a resend instead, if its key allows one.
+            Use the "safe default" column for anything that a provider does not document.
 
             %s
 
+            Three values protect against duplicate refunds: `key-life`, `resend` and `max-in-flight`.
+            For `resend`, "replays accepted" means that repeating an accepted request does not create a second refund.
+            No external provider documents `max-in-flight`, so those values are our estimates.
+
             ## After a lost response
 
-            A send began and no response arrived. If a lookup finds the refund, its status decides. The table shows what happens if no
-            lookup finds it and no webhook arrives, computed by running the policy on each contract. The rows after the shipped
-            providers are the kinds of provider that the policy is tested against.
+            If a send gets no response, Refund Fence looks up the refund or waits for a webhook, and uses the status that the provider reports.
+            This table shows what happens if no lookup finds the refund and no webhook arrives. Times are counted from the first send.
 
             | provider | what happens |
             |---|---|
             %s
-            %s
+
+            This page is generated. To update it, run:
+
+                %s
             """.formatted(
-                REWRITE,
-                SHIPPED.keySet().stream()
-                        .map(type -> "[" + type + "](../providers/" + type + ".md)")
-                        .collect(Collectors.joining(", ")),
-                table(),
-                SHIPPED.entrySet().stream()
-                        .map(each -> "| `" + each.getKey() + "` | " + LostResponse.line(each.getValue()) + " |")
-                        .collect(Collectors.joining("\n")),
-                Stream.of(Archetype.values())
-                        .map(kind -> "| " + kind.description() + " | " + LostResponse.line(kind.contract()) + " |")
-                        .collect(Collectors.joining("\n")));
+                        externalProviders().stream()
+                                .map(type -> "[" + type + "](../providers/" + type + ".md)")
+                                .collect(Collectors.joining(", ")),
+                        table(),
+                        SHIPPED.entrySet().stream()
+                                .map(each -> "| `" + each.getKey() + "` | " + LostResponse.line(each.getValue()) + " |")
+                                .collect(Collectors.joining("\n")),
+                        REWRITE);
     }
 
     private static String table() {
         Map<String, Map<String, String>> columns = new LinkedHashMap<>();
-        columns.put("silent", promises(ProviderContract.NO_GUARANTEES));
+        columns.put("meaning", MEANINGS);
+        columns.put("safe default", promises(ProviderContract.NO_GUARANTEES));
         SHIPPED.forEach((type, contract) -> columns.put(type, promises(contract)));
-        String head = row("promise", columns.keySet().stream()) + "\n" + "|---".repeat(columns.size() + 1) + "|\n";
+        String head = row("setting", columns.keySet().stream()) + "\n" + "|---".repeat(columns.size() + 1) + "|\n";
         return head
                 + promises(ProviderContract.NO_GUARANTEES).keySet().stream()
                         .map(promise -> row(
@@ -100,10 +124,12 @@ public final class ContractsPage {
         return "| " + first + " | " + others.collect(Collectors.joining(" | ")) + " |";
     }
 
-    /** Updates the values in the table of a provider's own page. The sources in that table are written by hand. */
+    /** Updates the most important contract values in the table on a provider's page. Their sources in that table are written by hand. */
     static String withValues(String page, ProviderContract contract) {
+        Map<String, String> important = promises(contract);
+        important.keySet().retainAll(List.of("key-life", "resend", "max-in-flight", "requests-per-second"));
         String renewed = page;
-        for (Map.Entry<String, String> promise : promises(contract).entrySet()) {
+        for (Map.Entry<String, String> promise : important.entrySet()) {
             Matcher line = Pattern.compile("\\| `" + promise.getKey() + "` \\| .+? \\| (?=\\S.+ \\|)")
                     .matcher(renewed);
             if (!line.find()) {

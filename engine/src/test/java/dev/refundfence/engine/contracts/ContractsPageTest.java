@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,25 +22,23 @@ class ContractsPageTest {
     private static final Path PAGE = DOCS.resolve("reference/provider-contracts.md");
 
     @Test
-    void the_checked_in_page_is_what_the_contracts_say() throws IOException {
+    void committed_page_matches_provider_contracts() throws IOException {
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             Files.writeString(PAGE, ContractsPage.text());
         }
 
         assertThat(Files.readString(PAGE))
-                .as(
-                        "docs/reference/provider-contracts.md is not what the contracts say; write it anew: %s",
-                        ContractsPage.REWRITE)
+                .as("docs/reference/provider-contracts.md is out of date; regenerate it: %s", ContractsPage.REWRITE)
                 .isEqualTo(ContractsPage.text());
     }
 
-    static Set<String> shipped() {
-        return ContractsPage.SHIPPED.keySet();
+    static List<String> externalProviders() {
+        return ContractsPage.externalProviders();
     }
 
     @ParameterizedTest
-    @MethodSource("shipped")
-    void the_providers_own_page_has_the_contracts_values_and_a_source_for_each(String type) throws IOException {
+    @MethodSource("externalProviders")
+    void provider_page_lists_contract_values_with_sources(String type) throws IOException {
         Path own = DOCS.resolve("providers/" + type + ".md");
         String renewed = ContractsPage.withValues(Files.readString(own), ContractsPage.SHIPPED.get(type));
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
@@ -51,19 +49,19 @@ class ContractsPageTest {
     }
 
     @Test
-    void the_page_of_stripe_names_the_version_that_is_asked_for() throws IOException {
+    void stripe_page_states_api_version_in_use() throws IOException {
         assertThat(Files.readString(DOCS.resolve("providers/stripe.md"))).contains("`" + Stripe.API_VERSION + "`");
     }
 
     @Test
-    void the_page_leaves_no_promise_out() {
+    void page_lists_every_contract_guarantee() {
         // The fields of a refund are on the pages of the providers that have any.
         assertThat(ContractsPage.promises(ProviderContract.NO_GUARANTEES))
                 .hasSize(leaves(ProviderContract.class) - leaves(RefundFields.class));
     }
 
     @Test
-    void nothing_that_is_not_promised_is_sent_again_after_a_lost_response() {
+    void lost_response_is_not_resent_without_provider_guarantee() {
         assertThat(Stream.of(Archetype.values())
                         .filter(kind -> LostResponse.line(kind.contract()).contains("never sent again")))
                 .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOKUP);

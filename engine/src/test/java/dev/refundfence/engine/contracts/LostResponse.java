@@ -14,7 +14,6 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -65,17 +64,16 @@ final class LostResponse {
     }
 
     private String describe() {
-        return lookups() + "; " + resends() + "; then review `" + end.reason().word() + "` after "
-                + Durations.time(Duration.between(START, now));
+        return lookups() + " " + resends() + " After " + Durations.time(Duration.between(START, now))
+                + ", it needs review (`" + end.reason().word() + "`).";
     }
 
     private String lookups() {
-        String webhook = contract.capabilities().webhookIsProof() ? "an authentic webhook is proof" : "";
         if (way.isEmpty()) {
-            return webhook.isEmpty() ? "no lookup" : "no lookup, " + webhook;
+            return "The refund cannot be looked up.";
         }
-        return "lookup (" + way.get().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ") after "
-                + Durations.time(contract.lookup().visibilityDelay()) + (webhook.isEmpty() ? "" : ", " + webhook);
+        Duration delay = contract.lookup().visibilityDelay();
+        return "The refund is looked up " + (delay.isZero() ? "immediately" : "after " + Durations.time(delay)) + ".";
     }
 
     private String resends() {
@@ -83,15 +81,10 @@ final class LostResponse {
                 .filter(call -> call.kind() == NextAction.SEND)
                 .toList();
         if (sends.size() == 1) {
-            return "never sent again";
+            return "It is never sent again.";
         }
         Duration last = Duration.between(START, sends.getLast().claimedAt());
-        if (way.isEmpty()) {
-            return "sent again with the same key until an answer comes, the last time after " + Durations.time(last);
-        }
-        return "once absence is confirmed (not-founds: " + contract.lookup().notFoundTimes() + " over "
-                + Durations.time(contract.lookup().notFoundSpan())
-                + "), sent again with the same key, the last time after "
-                + Durations.time(last);
+        return (way.isEmpty() ? "It" : "Once confirmed missing, it") + " is resent with the same key, for up to "
+                + Durations.time(last) + ".";
     }
 }

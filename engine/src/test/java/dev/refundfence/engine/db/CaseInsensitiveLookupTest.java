@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CaseInsensitiveLookupTest {
 
     @Test
-    void no_spelling_of_a_text_is_skipped() {
+    void finds_every_upper_and_lower_case_variant() {
         List<String> ids = idsUpTo(3);
         for (String text : List.of("A", "-", "AB", "A-B", "_BA", "BAB")) {
             TreeSet<String> spellings = new TreeSet<>(ids);

@@ -35,7 +35,7 @@ class DatabaseChecksTest {
 
     /** The tests' server does not flush its commits. */
     @Test
-    void good_database_passes_and_weak_durability_is_reported() {
+    void accepts_valid_database_and_reports_weak_durability() {
         boolean flushes = store.transactions.read(sql ->
                 sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit = 1").get(0, Boolean.class));
 
@@ -45,14 +45,14 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void engine_that_ignores_locks_and_checks_is_rejected() {
+    void rejects_database_that_ignores_locks_and_constraints() {
         try (StoreFixture odd = StoreFixture.on(DatabaseServer.shared())) {
             odd.asOwner("ALTER TABLE heartbeats ENGINE = MyISAM");
             odd.asOwner("ALTER TABLE recovery_state DROP CONSTRAINT ck_recovery_state_one_row");
 
             assertThatThrownBy(new DatabaseChecks(odd.transactions, odd.login())::run)
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageStartingWith("it needs these changes")
+                    .hasMessageStartingWith("the database needs these changes")
                     .hasMessageContainingAll(
                             "FOR UPDATE does not lock",
                             "SKIP LOCKED does not lock",
@@ -62,12 +62,12 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void session_that_breaks_rules_is_rejected_with_all_of_them_at_once() {
+    void reports_all_invalid_session_settings_together() {
         try (HikariDataSource pool = careless(store.access)) {
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), store.login());
             assertThatThrownBy(checks::run)
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageStartingWith("it needs these changes")
+                    .hasMessageStartingWith("the database needs these changes")
                     .hasMessageContaining("REPEATABLE-READ")
                     .hasMessageContaining("+08:00")
                     .hasMessageContaining("innodb_lock_wait_timeout is 50 s")
@@ -82,7 +82,7 @@ class DatabaseChecksTest {
         try (HikariDataSource pool = Databases.pool(login, "empty", 1)) {
             assertThatThrownBy(() -> new DatabaseChecks(new Transactions(pool), login).run())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageStartingWith("it needs these changes")
+                    .hasMessageStartingWith("the database needs these changes")
                     .hasMessageContaining("migration");
         }
     }

@@ -37,7 +37,7 @@ class InterruptedStatementTest {
 
     @ParameterizedTest
     @EnumSource
-    void next_transaction_finds_its_own_row(Interruption interruption) {
+    void next_transaction_does_not_get_stale_result(Interruption interruption) {
         try (StoreFixture store = StoreFixture.shared();
                 HikariDataSource pool = Databases.pool(store.login(), "interrupted", 1)) {
             long busy = store.accepted();

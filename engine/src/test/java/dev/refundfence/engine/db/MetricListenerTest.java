@@ -30,7 +30,7 @@ class MetricListenerTest {
     }
 
     @Test
-    void only_committed_changes_are_reported_and_only_after_the_commit() {
+    void reports_changes_only_after_commit() {
         List<MetricEvent> heard = new ArrayList<>();
         Transactions transactions = new Transactions(store.pool, heard::add);
 
@@ -49,7 +49,7 @@ class MetricListenerTest {
     }
 
     @Test
-    void listener_that_throws_changes_no_answer() {
+    void listener_exception_does_not_change_result() {
         Transactions transactions = new Transactions(store.pool, news -> {
             throw new IllegalStateException("the numbers are broken");
         });

@@ -71,14 +71,14 @@ class SchemaTest {
                 "DROP TABLE refund_transitions",
                 "UPDATE flyway_schema_history SET success = 0"
             })
-    void application_is_rejected_what_would_change_the_records(String statement) {
+    void application_user_cannot_alter_recorded_history(String statement) {
         assertThatThrownBy(() -> store.rows.execute(statement))
                 .isInstanceOf(StatementRejectedException.class)
                 .hasMessageContaining("denied");
     }
 
     @Test
-    void migrating_again_changes_nothing_and_works_with_a_single_user() {
+    void migration_is_idempotent_and_works_with_single_user() {
         DatabaseLogin migrating =
                 new DatabaseLogin(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
         assertThatCode(() -> Schema.migrate(migrating, store.access.user(), List.of("%")))
@@ -89,11 +89,11 @@ class SchemaTest {
     }
 
     @Test
-    void url_names_its_schema() {
+    void url_specifies_schema() {
         assertThat(Schema.schemaNameIn("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
         assertThat(Schema.schemaNameIn("jdbc:mysql://h/refunds")).isEqualTo("refunds");
         assertThatThrownBy(() -> Schema.schemaNameIn("jdbc:mysql://h:3306/?a=b"))
-                .hasMessageContaining("must name a schema");
+                .hasMessageContaining("must include a schema name");
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class SchemaTest {
                 "ck_refund_jobs_closed_has_its_time|state = 'failed'",
                 "ck_refund_jobs_closed_has_its_time|closed_at = UTC_TIMESTAMP(6)",
             })
-    void check_of_a_refund_rejects_what_the_table_of_transitions_does_not_have(String check, String change) {
+    void refund_constraints_reject_invalid_states(String check, String change) {
         long job = store.accepted();
         assertThatThrownBy(() -> store.asOwner("UPDATE refund_jobs SET " + change + " WHERE id = " + job))
                 .isInstanceOf(StatementRejectedException.class)
@@ -129,7 +129,7 @@ class SchemaTest {
                 "ck_payments_no_negative_part|reserved_minor = -1",
                 "ck_payments_not_over_refunded|reserved_minor = 5000, refunded_minor = 5001",
             })
-    void check_of_a_payment_rejects_an_impossible_balance(String check, String change) {
+    void payment_constraints_reject_impossible_balance(String check, String change) {
         String payment = store.payment();
         assertThatThrownBy(
                         () -> store.asOwner("UPDATE payments SET " + change + " WHERE payment_id = '" + payment + "'"))
@@ -146,7 +146,7 @@ class SchemaTest {
                 "ck_outflows_amount|amount_minor = -1",
                 "ck_outflows_refund_has_its_payment|payment_id = NULL",
             })
-    void check_of_an_outflow_rejects_an_impossible_row(String check, String change) {
+    void outflow_constraints_reject_impossible_row(String check, String change) {
         long job = store.closedAsSucceeded().jobId();
         assertThatThrownBy(() -> store.asOwner("UPDATE outflows SET " + change + " WHERE job_id = " + job))
                 .isInstanceOf(StatementRejectedException.class)
@@ -154,7 +154,7 @@ class SchemaTest {
     }
 
     @Test
-    void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
+    void distinguishes_schema_owner_from_restricted_user() {
         assertThat(new DatabaseChecks(store.transactions, store.login()).isUserDeniedDeletingResponses())
                 .isTrue();
         assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())

@@ -51,7 +51,7 @@ class TransactionTest {
     }
 
     @Test
-    void defect_in_the_middle_leaves_nothing_behind() {
+    void exception_rolls_back_all_writes() {
         String payment = store.payment();
         assertThatThrownBy(() -> store.transactions.write(sql -> {
                     reserve(sql, payment, 1);
@@ -62,7 +62,7 @@ class TransactionTest {
     }
 
     @Test
-    void answer_that_rolls_back_undoes_what_was_written_before_it() {
+    void rollback_result_undoes_earlier_writes() {
         String payment = store.payment();
         String answer = store.transactions.run(sql -> {
             reserve(sql, payment, 1);
@@ -73,7 +73,7 @@ class TransactionTest {
     }
 
     @Test
-    void locks_of_a_machine_that_vanished_are_given_up_within_a_minute() {
+    void locks_of_vanished_client_expire_within_one_minute() {
         long silence = store.transactions.read(
                 sql -> sql.fetchSingle("SELECT @@session.wait_timeout").get(0, Long.class));
         assertThat(silence).isLessThanOrEqualTo(60);
@@ -81,7 +81,7 @@ class TransactionTest {
     }
 
     @Test
-    void connection_to_a_server_that_takes_no_writes_any_more_is_not_kept() {
+    void connection_to_read_only_server_is_discarded() {
         String payment = store.payment();
         try (HikariDataSource pool = Databases.pool(store.login(), "standby", 1)) {
             Transactions transactions = new Transactions(pool);
@@ -94,7 +94,7 @@ class TransactionTest {
     }
 
     @Test
-    void one_rejected_write_replaces_the_other_connections_too() {
+    void rejected_write_replaces_all_pooled_connections() {
         String payment = store.payment();
         try (HikariDataSource pool = Databases.pool(store.login(), "standby", 2)) {
             // A pool is emptied at most once a second, and not in its first.
@@ -117,7 +117,7 @@ class TransactionTest {
     }
 
     @Test
-    void connection_that_cannot_be_given_back_does_not_make_a_commit_look_undone() {
+    void failure_to_release_connection_does_not_hide_commit() {
         String payment = store.payment();
         Transactions transactions = new Transactions(failingToTakeBack(store.pool));
         int rows = transactions.write(sql -> reserve(sql, payment, 1));
@@ -147,7 +147,7 @@ class TransactionTest {
     }
 
     @Test
-    void victim_of_a_deadlock_is_repeated_as_a_whole() throws Exception {
+    void deadlock_retries_whole_transaction() throws Exception {
         String one = store.payment();
         String other = store.payment();
         CyclicBarrier bothHoldOne = new CyclicBarrier(2);
@@ -176,7 +176,7 @@ class TransactionTest {
     }
 
     @Test
-    void lock_wait_time_out_is_repeated_as_a_whole() throws Exception {
+    void lock_wait_timeout_retries_whole_transaction() throws Exception {
         String payment = store.payment();
         AtomicInteger rounds = new AtomicInteger();
         CountDownLatch secondRound = new CountDownLatch(2);
@@ -203,7 +203,7 @@ class TransactionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LOCK TABLES payments READ", "SELECT * FROM payments FOR UPDATE"})
-    void request_waits_for_a_lock_once_and_reads_go_on_without_the_workers_pool(String lock) {
+    void request_waits_once_for_lock_and_reads_continue(String lock) {
         String payment = store.payment();
         AtomicInteger rounds = new AtomicInteger();
         Transactions transactions = new Transactions(new HikariDataSource());
@@ -226,7 +226,7 @@ class TransactionTest {
     }
 
     @Test
-    void time_is_utc_whatever_the_zone_of_the_machine() {
+    void time_is_utc_in_any_system_time_zone() {
         TimeZone before = TimeZone.getDefault();
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Taipei"));
         try (HikariDataSource pool = Databases.pool(store.login(), "taipei", 1)) {
@@ -258,7 +258,7 @@ class TransactionTest {
     }
 
     @Test
-    void rules_of_the_pool_win_over_an_address_that_breaks_them() {
+    void pool_settings_override_conflicting_url_parameters() {
         String url = store.access.url().replace("useAffectedRows=false", "useAffectedRows=true")
                 + "&rewriteBatchedStatements=true";
         DatabaseLogin login = new DatabaseLogin(url, store.access.user(), store.access.password());

@@ -22,9 +22,9 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
@@ -69,7 +69,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void single_refunds_get_four_of_five_admissions_and_bulk_refunds_the_fifth() {
+    void single_refunds_get_four_of_five_slots() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 4, true);
         accept("shop", "single", 12, false);
@@ -78,7 +78,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void callers_take_turns_however_long_one_of_them_has_waited() {
+    void callers_take_turns_regardless_of_waiting_time() {
         limit(ONE_IN_100_SECONDS);
         accept("festival", "many", 6, false);
         accept("kiosk", "few", 2, false);
@@ -87,11 +87,11 @@ class AdmissionsTest {
     }
 
     @Test
-    void lookups_of_a_lost_holder_and_of_an_outflow_do_not_wait_behind_a_backlog() {
+    void recovery_and_outflow_lookups_skip_backlog() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 5, true);
-        Fence lost = store.sending();
-        store.rows.leaseIsOver(lost.jobId());
+        Fence lost = store.newStartedSend();
+        store.rows.expireLease(lost.jobId());
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
 
@@ -99,7 +99,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_resend_goes_ahead_of_the_backlog_because_its_key_expires() {
+    void resend_skips_backlog_before_its_key_expires() {
         limit(ONE_IN_100_SECONDS);
         Fence fence = store.claimed(accept("shop", "single", 4, false).getLast());
         store.begin(fence, NextAction.SEND);
@@ -132,7 +132,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void rejections_at_one_instance_lower_the_rate_of_all_until_it_has_risen_again() {
+    void throttling_at_one_instance_slows_all_instances() {
         limit(10);
         accept("shop", "single", 8, false);
         var rejected = new PermitBalances();
@@ -150,7 +150,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_slowdown_is_nobodys_change_and_ends_when_an_operator_sets_the_limit() {
+    void setting_rate_limit_ends_automatic_slowdown() {
         var controls = new ProviderControls(store.transactions);
         IntStream.range(0, 1_000).forEach(n -> balances.countRejection(LEDGER));
         admissions.admitDueWork();
@@ -164,7 +164,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void requests_beyond_the_permits_are_charged_and_unused_permits_are_returned() {
+    void charges_extra_requests_and_returns_unused_permits() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "single", 1, false);
         Permits permits = admissions.admitDueWork().getFirst().permits();
@@ -185,12 +185,11 @@ class AdmissionsTest {
         "true, false, 2",
         "true, true, 5",
     })
-    void a_send_reserves_a_permit_for_each_request_that_it_is_expected_to_make(
-            boolean readsPayment, boolean hasEarlierRefund, int permits) {
+    void send_reserves_permit_for_each_expected_request(boolean readsPayment, boolean hasEarlierRefund, int permits) {
         String payment = store.payment();
         if (hasEarlierRefund) {
             Fence earlier = store.claimed(store.accepted(payment));
-            store.conclude(earlier, NextAction.SEND, StoreFixture.succeeded(earlier));
+            store.callAndWrite(earlier, NextAction.SEND, StoreFixture.succeeded(earlier));
         }
         store.accepted(payment);
 
@@ -206,7 +205,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void one_providers_failed_round_does_not_stop_the_others() {
+    void one_providers_failure_does_not_stop_others() {
         long job = store.accepted();
         Admissions both = instance(
                 new Admissions.Account(LEDGER, ACCOUNT, CONTRACT), new Admissions.Account("broken", ACCOUNT, CONTRACT));
@@ -226,7 +225,7 @@ class AdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
-    void lookups_of_outflows_rest_after_the_provider_has_rejected_one(boolean rejected, int admittedNext) {
+    void outflow_lookups_pause_after_provider_throttles_one(boolean rejected, int admittedNext) {
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
         var lookUp = (Admissions.Lookup) admissions.admitDueWork().getFirst();
@@ -238,7 +237,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_payment_has_one_lookup_or_read_at_a_time() {
+    void payment_has_one_lookup_at_a_time() {
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
         store.rows.execute("UPDATE payments SET read_due_at = UTC_TIMESTAMP(6) WHERE refunded_minor > 0");
@@ -257,7 +256,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void raising_a_very_low_limit_shortens_its_debt() {
+    void raising_low_rate_limit_shortens_wait() {
         limit(0.001);
         accept("shop", "single", 2, false);
         admissions.admitDueWork();
@@ -270,7 +269,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_slow_temporal_gets_only_a_few_admissions_and_each_claim_makes_room_for_one_more() {
+    void slow_temporal_limits_unclaimed_admissions() {
         limit(5);
         accept("shop", "single", 8, false);
         List<Admissions.Work> unclaimed = new ArrayList<>();
@@ -286,7 +285,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void two_single_refunds_pass_unclaimed_admissions() {
+    void two_single_refunds_bypass_unclaimed_bulk_refunds() {
         limit(5);
         accept("shop", "bulk", 8, true);
         assertThat(admitWithoutClaims()).containsExactly("bulk-0", "bulk-1", "bulk-2");
@@ -306,27 +305,27 @@ class AdmissionsTest {
     }
 
     @Test
-    void one_claim_skips_the_queue_at_a_low_limit() {
+    void only_one_claim_skips_queue_at_low_limit() {
         limit(2);
         admissions.admitDueWork();
         long first = accept("shop", "first", 1, false).getFirst();
         long second = accept("shop", "second", 1, false).getFirst();
 
-        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimResult.Result.CLAIMED);
-        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimResult.Result.QUEUED);
+        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimResult.Status.CLAIMED);
+        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimResult.Status.QUEUED);
     }
 
     @Test
-    void claim_queues_beside_another_open_refund() {
+    void claim_queues_if_payment_has_another_open_refund() {
         limit(100);
         admissions.admitDueWork();
         long job = accept("shop", "two", 2, false).getFirst();
 
-        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Result.QUEUED);
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Status.QUEUED);
     }
 
     @Test
-    void an_admission_that_no_claim_uses_runs_out() {
+    void unused_admission_expires() {
         long job = store.accepted();
         assertThat(admitted()).singleElement().matches(refund -> !refund.previousAdmissionExpired());
         assertThat(admitted()).isEmpty();
@@ -337,7 +336,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void an_admission_that_has_run_out_grants_no_claim_so_no_burst_follows_a_long_stall() {
+    void expired_admission_grants_no_claim() {
         long job = store.accepted();
         admitted();
         // With spare permits, the claim would skip the queue.
@@ -345,13 +344,13 @@ class AdmissionsTest {
 
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
 
-        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Result.QUEUED);
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Status.QUEUED);
     }
 
     @Test
-    void a_pause_and_an_unchecked_database_stop_sends_but_not_lookups() {
-        Fence lost = store.sending();
-        store.rows.leaseIsOver(lost.jobId());
+    void pause_or_unverified_database_stops_only_sends() {
+        Fence lost = store.newStartedSend();
+        store.rows.expireLease(lost.jobId());
         long waiting = store.accepted();
 
         store.rows.pauseSends("maintenance");
@@ -366,48 +365,48 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_cancel_and_a_proof_reach_their_workflows_once_although_the_limit_is_used_up() {
+    void cancel_and_confirmed_outcome_bypass_rate_limit() {
         limit(ONE_IN_100_SECONDS);
         store.accepted();
         admissions.admitDueWork().forEach(this::claim);
         long cancelled = store.accepted();
         store.cancels.cancel(store.rows.key(cancelled));
-        Fence pending = store.held();
-        store.conclude(pending, NextAction.SEND, new ProviderOutcome.Unknown("read_timeout"));
-        store.evidenceArrived(pending.jobId(), StoreFixture.succeeded(pending), true);
+        Fence pending = store.newClaim();
+        store.callAndWrite(pending, NextAction.SEND, new ProviderOutcome.Unknown("read_timeout"));
+        store.storeWebhook(pending.jobId(), StoreFixture.succeeded(pending), true);
 
         List<Admissions.Work> work = admissions.admitDueWork();
 
         assertThat(work)
                 .map(this::claim)
                 .extracting(ClaimResult::result)
-                .containsExactly(ClaimResult.Result.CLOSED, ClaimResult.Result.CLAIMED);
+                .containsExactly(ClaimResult.Status.CLOSED, ClaimResult.Status.CLAIMED);
         assertThat(store.rows.job(cancelled).getDueAt()).isNull();
     }
 
     @Test
-    void a_run_that_has_met_the_claim_of_a_replaced_run_is_woken_after_that_claim_has_closed_the_refund() {
-        Fence replaced = store.held();
-        assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimResult.Result.BUSY);
+    void blocked_workflow_wakes_after_earlier_claim_finishes_refund() {
+        Fence replaced = store.newClaim();
+        assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimResult.Status.BUSY);
         Instant leaseUntil = store.rows.job(replaced.jobId()).getLeaseUntil();
 
-        store.conclude(replaced, NextAction.SEND, StoreFixture.succeeded(replaced));
+        store.callAndWrite(replaced, NextAction.SEND, StoreFixture.succeeded(replaced));
 
         assertThat(store.rows.job(replaced.jobId()).getDueAt()).isEqualTo(leaseUntil);
     }
 
     @Test
-    void a_workflow_that_finds_no_permit_keeps_its_place_in_the_queue() {
+    void workflow_without_permit_keeps_queue_position() {
         limit(ONE_IN_100_SECONDS);
         List<Long> jobs = accept("shop", "single", 3, false);
         admissions.admitDueWork().forEach(this::claim);
 
-        assertThat(claim(store.rows.key(jobs.get(2))).result()).isEqualTo(ClaimResult.Result.QUEUED);
+        assertThat(claim(store.rows.key(jobs.get(2))).result()).isEqualTo(ClaimResult.Status.QUEUED);
         assertThat(admitOneByOne(2)).containsExactly("single-1", "single-2");
     }
 
     @Test
-    void a_new_refund_starts_at_once_only_while_nothing_waits() {
+    void new_refund_starts_immediately_only_without_backlog() {
         List<ValidRefundRequest> started = new ArrayList<>();
         RefundIntake intake = startingAtOnce(started::add);
         ValidRefundRequest first = StoreFixture.request(store.payment(), 1_500);
@@ -415,7 +414,7 @@ class AdmissionsTest {
 
         intake.accept(first);
         assertThat(started).containsExactly(first);
-        assertThat(claim(first.key()).result()).isEqualTo(ClaimResult.Result.CLAIMED);
+        assertThat(claim(first.key()).result()).isEqualTo(ClaimResult.Status.CLAIMED);
 
         limit(ONE_IN_100_SECONDS);
         accept("shop", "waiting", 2, false);
@@ -426,7 +425,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_new_refund_queues_while_another_of_its_payment_is_open() {
+    void new_refund_queues_behind_same_payments_open_refund() {
         List<ValidRefundRequest> started = new ArrayList<>();
         RefundIntake intake = startingAtOnce(started::add);
         String payment = store.payment();
@@ -442,7 +441,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_round_that_fills_a_payment_admits_no_earlier_refund_a_second_time() {
+    void reaching_payment_limit_admits_no_refund_twice() {
         limit(100);
         long earlier = accept("shop", "earlier", 1, false).getFirst();
         accept("shop", "many", 20, false);
@@ -454,7 +453,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void only_a_few_refunds_of_one_payment_are_in_progress_and_other_payments_pass_the_rest() {
+    void busy_payment_does_not_block_other_payments() {
         limit(100);
         List<Long> many = accept("shop", "many", 20, false);
         long other = accept("shop", "other", 1, false).getFirst();
@@ -471,17 +470,17 @@ class AdmissionsTest {
         timePasses();
         assertThat(admitted()).as("claimed refunds count too").isEmpty();
 
-        store.conclude(claims.getFirst(), NextAction.SEND, StoreFixture.succeeded(claims.getFirst()));
+        store.callAndWrite(claims.getFirst(), NextAction.SEND, StoreFixture.succeeded(claims.getFirst()));
         timePasses();
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(many.get(most));
 
-        store.rows.leaseIsOver(claims.get(1).jobId());
+        store.rows.expireLease(claims.get(1).jobId());
         timePasses();
         assertThat(admitted()).as("an expired claim makes room").hasSize(1);
     }
 
     @Test
-    void a_round_searches_only_part_of_a_long_queue_behind_a_full_payment() {
+    void queue_scan_behind_busy_payment_is_bounded() {
         limit(100);
         accept("shop", "many", 250, false);
         long other = accept("shop", "other", 1, false).getFirst();
@@ -500,13 +499,13 @@ class AdmissionsTest {
                 StoreFixture::contract,
                 new DailyLimits(Map.of()),
                 Map.of(),
-                AloneLimits.NONE,
+                SingleOperatorLimits.NONE,
                 admissions,
                 start);
     }
 
     @Test
-    void one_single_refund_a_round_passes_waiting_bulk_refunds() {
+    void one_single_refund_per_round_overtakes_bulk_refunds() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 4, true);
         timePasses();
@@ -514,13 +513,13 @@ class AdmissionsTest {
         long first = accept("shop", "first", 1, false).getFirst();
         long second = accept("shop", "second", 1, false).getFirst();
 
-        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimResult.Result.CLAIMED);
+        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimResult.Status.CLAIMED);
         assertThat(balances.balanceOf(LEDGER)).as("its requests count").isNegative();
-        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimResult.Result.QUEUED);
+        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimResult.Status.QUEUED);
     }
 
     @Test
-    void repeated_requests_use_none_of_the_limit() {
+    void repeated_requests_use_no_rate_limit() {
         RefundIntake intake = startingAtOnce(request -> {});
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
@@ -532,13 +531,13 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_stopping_instance_leaves_an_admitted_refund_to_the_others() {
+    void stopping_instance_leaves_admitted_refund_to_others() {
         long job = store.accepted();
         admitted();
 
         admissions.close();
 
-        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Result.QUEUED);
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimResult.Status.QUEUED);
         assertThat(store.rows.job(job).getLane()).isEqualTo(Lane.SINGLE);
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "wake_at - INTERVAL 1 SECOND");
         assertThat(instance(store.transactions, new PermitBalances()).admitDueWork())
@@ -546,7 +545,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_refund_of_another_account_waits_an_hour_for_an_instance_that_has_it() {
+    void refund_for_unconfigured_account_is_postponed_one_hour() {
         long job = store.accepted();
         store.asOwner("UPDATE refund_jobs SET provider_account = 'earlier'");
         assertThat(admitted()).isEmpty();
@@ -557,7 +556,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_locked_refund_does_not_hold_up_its_queue() {
+    void locked_refund_does_not_block_queue() {
         limit(ONE_IN_100_SECONDS);
         List<Long> jobs = accept("shop", "single", 2, false);
 
@@ -571,7 +570,7 @@ class AdmissionsTest {
 
     @Test
     @Tag("slow")
-    void a_round_reads_neither_the_backlog_nor_the_history() {
+    void dispatch_does_not_scan_backlog_or_history() {
         try (StoreFixture large = StoreFixture.on(DatabaseServer.shared());
                 HikariDataSource one = Databases.pool(large.login(), "one", 1)) {
             long like = large.accepted();
@@ -620,7 +619,7 @@ class AdmissionsTest {
                         name,
                         new Money(100, "EUR"),
                         new ValidRefundRequest.Extras(null, Map.of(), bulk)))
-                .map(request -> ((IntakeResult.Accepted) store.acceptances.accept(request))
+                .map(request -> ((IntakeResult.Accepted) store.refundIntake.accept(request))
                         .refund()
                         .jobId())
                 .toList();
@@ -634,7 +633,7 @@ class AdmissionsTest {
             List<Admissions.Work> work = admissions.admitDueWork();
             assertThat(work).hasSize(1);
             if (work.getFirst() instanceof Admissions.AdmittedRefund refund) {
-                assertThat(claim(refund).result()).isEqualTo(ClaimResult.Result.CLAIMED);
+                assertThat(claim(refund).result()).isEqualTo(ClaimResult.Status.CLAIMED);
                 keys.add(keyOf(refund.jobId()));
             } else {
                 keys.add("outflow");

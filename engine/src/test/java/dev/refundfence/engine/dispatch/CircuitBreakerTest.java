@@ -73,11 +73,11 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void first_sends_wait_while_lookups_and_resends_go_on() {
+    void first_sends_wait_while_lookups_and_resends_continue() {
         long waiting = store.accepted();
-        Fence lost = store.sending();
-        store.rows.leaseIsOver(lost.jobId());
-        Fence resent = store.sending();
+        Fence lost = store.newStartedSend();
+        store.rows.expireLease(lost.jobId());
+        Fence resent = store.newStartedSend();
         store.write(
                 resent,
                 new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("not found")));
@@ -103,7 +103,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void one_probe_goes_at_a_time_and_its_answer_lets_the_others_go() {
+    void single_successful_probe_closes_breaker() {
         List<Long> jobs = Stream.generate(store::accepted).limit(3).toList();
         open();
         probeIsDue();
@@ -113,14 +113,14 @@ class CircuitBreakerTest {
         Fence probe = store.claimed(jobs.getFirst());
         store.begin(probe, NextAction.SEND);
         assertThat(admitted()).as("while the probe is in flight").isEmpty();
-        store.answered(probe, NextAction.SEND, StoreFixture.succeeded(probe));
+        store.storeResponse(probe, NextAction.SEND, StoreFixture.succeeded(probe));
 
         assertThat(admitted()).containsExactlyElementsOf(jobs.subList(1, 3));
         assertThat(isOpen()).isFalse();
     }
 
     @Test
-    void of_two_instances_that_see_a_due_probe_only_one_begins_it() {
+    void only_one_instance_sends_probe() {
         open();
         var seen = new CircuitBreaker(LEDGER, 0, probeAt(), null);
 
@@ -130,7 +130,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void after_three_failed_probes_the_next_waits_half_an_hour_or_for_an_operators_resume() {
+    void three_failed_probes_delay_next_by_30_minutes() {
         List<Long> jobs = Stream.generate(store::accepted).limit(4).toList();
         open();
         for (long job : jobs.subList(0, 3)) {
@@ -151,7 +151,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void a_probe_that_was_not_sent_is_replaced_at_once() {
+    void unsent_probe_is_replaced_immediately() {
         long first = store.accepted();
         long second = store.accepted();
         store.accepted();
@@ -165,7 +165,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void a_probe_whose_worker_has_died_counts_as_failed() {
+    void probe_of_crashed_worker_counts_as_failed() {
         long first = store.accepted();
         store.accepted();
         open();
@@ -174,7 +174,7 @@ class CircuitBreakerTest {
         Fence probe = store.claimed(first);
         store.begin(probe, NextAction.SEND);
 
-        store.takenOver(probe);
+        store.takeOver(probe);
 
         assertThat(admitted()).isEmpty();
         assertThat(store.transactions.<Integer>read(sql -> sql.fetchValue(PROVIDER_CONTROLS.BREAKER_FAILED_PROBES)))
@@ -183,10 +183,10 @@ class CircuitBreakerTest {
 
     @ParameterizedTest
     @CsvSource({"true, READY", "false, MANUAL_REVIEW"})
-    void a_day_behind_the_breaker_does_not_use_up_the_time_for_retries(boolean wasOpen, RefundState state) {
+    void open_breaker_does_not_use_up_retry_time(boolean wasOpen, RefundState state) {
         long job = store.accepted();
         send(job, UNREACHABLE);
-        store.rows.goesBy(job, "25 HOUR");
+        store.rows.advanceTime(job, "25 HOUR");
         if (wasOpen) {
             open();
         }
@@ -198,7 +198,7 @@ class CircuitBreakerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void probes_do_not_put_off_the_review_of_a_refund_that_its_own_payment_stops(boolean isOtherMoneyReported) {
+    void probes_do_not_delay_review_of_blocked_refund(boolean isOtherMoneyReported) {
         long job = store.accepted();
         if (isOtherMoneyReported) {
             List<String> payment = List.of(store.rows.paymentOf(job).getProviderPaymentId());
@@ -208,7 +208,7 @@ class CircuitBreakerTest {
         }
         var unexplained = new ProviderOutcome.NotSent(StopReason.REFUNDS_UNEXPLAINED);
         send(job, unexplained);
-        store.rows.goesBy(job, "25 HOUR");
+        store.rows.advanceTime(job, "25 HOUR");
         open();
 
         send(job, unexplained);
@@ -217,7 +217,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void refunds_that_wait_for_two_minutes_are_a_stall_that_names_the_breaker() {
+    void stall_report_identifies_open_breaker() {
         store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 MINUTE");
         open();
 
@@ -229,7 +229,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void probes_are_frequent_only_where_a_failed_one_costs_no_review() {
+    void probes_are_frequent_only_if_resends_are_safe() {
         assertThat(IntStream.range(0, 7)
                         .mapToLong(n -> ProbeIntervals.after(n, CONTRACT).toSeconds()))
                 .containsExactly(2L, 4L, 8L, 16L, 32L, 60L, 60L);
@@ -239,7 +239,7 @@ class CircuitBreakerTest {
     }
 
     private void send(long job, ProviderOutcome outcome) {
-        provider.answersNext(send -> ScriptedGateway.silence(outcome));
+        provider.onNextCall(send -> ScriptedGateway.silence(outcome));
         worker.sendAndWrite(store.claimed(job));
     }
 

@@ -21,7 +21,7 @@ class PaymentReadQuotaTest {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
     @Test
-    void reads_wait_for_their_share_of_the_rate_limit_and_a_rejected_read_takes_nothing() {
+    void payment_reads_wait_for_rate_limit_share() {
         try (StoreFixture store = StoreFixture.shared();
                 var oneSession = Databases.pool(store.login(), "read-quota", 1)) {
             var quota = new PaymentReadQuota(new Transactions(oneSession));

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.dispatch;
 
 import static dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change.PAUSE;
-import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Status.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Blocked;
@@ -53,7 +53,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void pause_holds_for_claims_until_the_resume_and_both_are_recorded() {
+    void pause_blocks_claims_until_resume() {
         long job = store.accepted();
         ProviderControl paused = switches.change(StoreFixture.LEDGER, PAUSE, ADA);
         assertThat(paused.sendsPaused()).isTrue();
@@ -75,7 +75,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void resume_of_an_earlier_pause_or_of_none_changes_nothing() {
+    void stale_resume_changes_nothing() {
         ProviderControl seen = switches.change("ledger-six", PAUSE, ADA);
         ProviderControl again = switches.change("ledger-six", PAUSE, new AuditInfo("bob", "it pays twice"));
 
@@ -88,7 +88,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void resume_waits_for_a_pause_that_is_being_stored_and_leaves_it() {
+    void resume_does_not_undo_concurrent_pause() {
         Change resume =
                 Change.resume(switches.change("ledger-seven", PAUSE, ADA).changedAt());
 
@@ -136,7 +136,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void our_own_pause_leaves_an_operators_reason_alone() {
+    void automatic_pause_keeps_operators_reason() {
         assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))
                 .isTrue();
         assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))

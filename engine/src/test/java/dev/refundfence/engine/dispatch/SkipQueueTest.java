@@ -1,9 +1,9 @@
 package dev.refundfence.engine.dispatch;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
-import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
-import static dev.refundfence.refund.ClaimResult.Result.PAUSED;
-import static dev.refundfence.refund.ClaimResult.Result.QUEUED;
+import static dev.refundfence.refund.ClaimResult.Status.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Status.PAUSED;
+import static dev.refundfence.refund.ClaimResult.Status.QUEUED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
@@ -50,11 +50,11 @@ class SkipQueueTest {
     }
 
     @Test
-    void claim_without_permits_joins_the_queue_at_once() {
+    void claim_without_permits_queues_immediately() {
         admissions.admitDueWork();
         balances.add(LEDGER, -balances.balanceOf(LEDGER));
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.withoutWorkflowStart().accept(request);
+        store.refundIntake.withoutWorkflowStart().accept(request);
         long job = store.rows.jobId(request.key());
 
         assertThat(claim(job).result()).isEqualTo(QUEUED);

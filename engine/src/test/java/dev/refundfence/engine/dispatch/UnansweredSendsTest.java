@@ -15,17 +15,17 @@ class UnansweredSendsTest {
     private final UnansweredSends sends = new UnansweredSends();
 
     @Test
-    void the_fifth_payment_in_a_row_completes_a_run() {
+    void five_unanswered_payments_in_a_row_signal_outage() {
         assertThat(unanswered("a", "b", "c", "d", "e")).containsExactly(false, false, false, false, true);
     }
 
     @Test
-    void one_payment_counts_once() {
+    void same_payment_counts_once() {
         assertThat(unanswered("a", "a", "b", "b", "c", "c", "d", "d")).containsOnly(false);
     }
 
     @Test
-    void any_answer_ends_a_run() {
+    void any_response_resets_count() {
         unanswered("a", "b", "c", "d");
         send("stripe", "e", DECLINED);
 
@@ -33,7 +33,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void neither_a_request_that_was_turned_away_nor_another_providers_answer_ends_a_run() {
+    void unsent_request_or_other_provider_keeps_count() {
         unanswered("a", "b", "c", "d");
 
         assertThat(send("stripe", "e", new ProviderOutcome.NotSent("unavailable")))
@@ -43,7 +43,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void time_outs_that_end_together_are_no_run_if_a_later_send_was_answered() {
+    void later_response_rules_out_outage_despite_timeouts() {
         long[] slow = LongStream.generate(sends::begin).limit(5).toArray();
         send("stripe", "quick", DECLINED);
 
@@ -51,7 +51,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void a_slow_answer_from_before_the_outage_does_not_end_its_run() {
+    void late_response_from_before_outage_keeps_count() {
         long slow = sends.begin();
         unanswered("a", "b", "c", "d");
         sends.completesRun("stripe", "slow", slow, DECLINED);
@@ -60,7 +60,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void the_calls_in_flight_complete_only_one_run() {
+    void calls_in_flight_signal_outage_only_once() {
         assertThat(timeOut(LongStream.generate(sends::begin).limit(20).toArray()))
                 .containsOnlyOnce(true);
     }

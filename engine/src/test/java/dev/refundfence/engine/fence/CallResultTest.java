@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How a call result is stored. */
+/** How the result of a provider call is stored. */
 @Tag("service")
 class CallResultTest {
     static StoreFixture store;
@@ -43,13 +43,13 @@ class CallResultTest {
     }
 
     @Test
-    void call_result_is_stored_once_as_a_proof_and_in_the_claims_record() {
-        Fence fence = store.sending();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
+    void response_is_stored_once_as_proof() {
+        Fence fence = store.newStartedSend();
+        assertThat(store.storeResponse(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
+        assertThat(store.storeResponse(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.StoreOutcome.DUPLICATE);
-        store.takenOver(fence);
+        store.takeOver(fence);
         assertThat(store.rows.attempt(fence).getOutcome())
                 .as("once the claim has ended")
                 .isEqualTo(OutcomeKind.SUCCEEDED);
@@ -61,31 +61,31 @@ class CallResultTest {
     }
 
     @Test
-    void call_result_of_a_holder_that_died_before_its_write_is_evaluated_by_its_successor() {
-        Fence dead = store.sending();
-        store.answered(dead, SEND, StoreFixture.succeeded(dead));
-        assertThat(store.conclude(store.takenOver(dead), RECONCILE, new NotFound("by key"))
+    void next_worker_uses_response_of_crashed_worker() {
+        Fence crashed = store.newStartedSend();
+        store.storeResponse(crashed, SEND, StoreFixture.succeeded(crashed));
+        assertThat(store.callAndWrite(store.takeOver(crashed), RECONCILE, new NotFound("by key"))
                         .refund()
                         .state())
                 .isEqualTo(RefundState.SUCCEEDED);
     }
 
     @Test
-    void late_call_result_is_kept_unread_and_moves_nothing() {
-        Fence zombie = store.sending();
-        store.takenOver(zombie);
-        RefundJobsRecord before = store.rows.job(zombie.jobId());
-        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie)))
+    void late_response_is_stored_without_changing_the_refund() {
+        Fence stale = store.newStartedSend();
+        store.takeOver(stale);
+        RefundJobsRecord before = store.rows.job(stale.jobId());
+        assertThat(store.storeResponse(stale, SEND, StoreFixture.succeeded(stale)))
                 .isEqualTo(FencedCalls.StoreOutcome.LATE);
-        assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
-        assertThat(store.rows.unread(zombie.jobId())).hasSize(1);
+        assertThat(store.rows.job(stale.jobId())).isEqualTo(before);
+        assertThat(store.rows.unread(stale.jobId())).hasSize(1);
     }
 
     @Test
-    void call_result_whose_row_number_means_another_refund_after_a_restore_goes_by_its_key() {
-        Fence other = store.sending();
+    void response_finds_refund_by_key_after_database_restore() {
+        Fence other = store.newStartedSend();
         long restored = store.accepted();
-        assertThat(store.calls.store(success(store.rows.key(restored), Rows.foreign(other))))
+        assertThat(store.calls.store(success(store.rows.key(restored), Rows.withUnknownClaimId(other))))
                 .isEqualTo(FencedCalls.StoreOutcome.LATE);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
         assertThat(store.rows.attempt(other).getOutcome()).isNull();
@@ -94,29 +94,29 @@ class CallResultTest {
     }
 
     @Test
-    void call_result_of_a_refund_that_the_database_has_lost_is_given_to_no_other() {
-        Fence other = store.sending();
+    void response_for_missing_refund_affects_no_other_refund() {
+        Fence other = store.newStartedSend();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
-        assertThat(store.calls.store(success(lost, Rows.foreign(other))))
+        assertThat(store.calls.store(success(lost, Rows.withUnknownClaimId(other))))
                 .isEqualTo(FencedCalls.StoreOutcome.REFUND_LOST);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
     }
 
     @Test
-    void call_results_of_two_claims_with_the_same_attempt_are_both_kept() {
-        Fence fence = store.sending();
-        store.answered(Rows.foreign(fence), SEND, new NotSent("rate_limited"));
+    void responses_with_same_attempt_number_are_both_stored() {
+        Fence fence = store.newStartedSend();
+        store.storeResponse(Rows.withUnknownClaimId(fence), SEND, new NotSent("rate_limited"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
+        assertThat(store.storeResponse(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
     }
 
     @Test
-    void history_holds_all_claims_all_evidence_and_what_is_unread() {
-        Fence fence = store.takenOver(store.sending());
+    void history_includes_all_claims_and_observations() {
+        Fence fence = store.takeOver(store.newStartedSend());
         store.begin(fence, RECONCILE);
-        store.answered(fence, RECONCILE, new Pending("pr-1", "in_transit"));
-        long hint = store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
+        store.storeResponse(fence, RECONCILE, new Pending("pr-1", "in_transit"));
+        long hint = store.storeWebhook(fence.jobId(), ProviderEvent.CHANGED, false);
 
         RefundHistory history = store.rows.history(fence.jobId());
         RefundFacts facts = history.facts();

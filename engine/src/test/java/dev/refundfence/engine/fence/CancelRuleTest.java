@@ -34,7 +34,8 @@ class CancelRuleTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    // This provider keeps no declines under a key, so a declined refund waits in review instead of failing.
+    // This provider does not store declines under the idempotency key, so a declined refund needs review instead of
+    // failing.
     private final ClosingSteps writes = new ClosingSteps(
             store.transactions,
             "worker",
@@ -58,14 +59,14 @@ class CancelRuleTest {
 
     @ParameterizedTest
     @MethodSource("unpaidOutcomes")
-    void cancels_after_a_send_that_paid_nothing(ProviderOutcome outcome) {
+    void allows_cancel_after_send_that_paid_nothing(ProviderOutcome outcome) {
         send(outcome);
 
         assertCancels();
     }
 
     @Test
-    void cancels_a_possible_duplicate() {
+    void allows_cancel_of_possible_duplicate() {
         Reports.dashboardRefund(store, payment, 1_500);
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
@@ -84,14 +85,14 @@ class CancelRuleTest {
 
     @ParameterizedTest
     @MethodSource("undecidedOutcomes")
-    void rejects_after_a_send_that_may_have_paid(ProviderOutcome outcome) {
+    void rejects_cancel_if_send_may_have_paid(ProviderOutcome outcome) {
         send(outcome);
 
         assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @Test
-    void rejects_although_a_lookup_found_nothing() {
+    void rejects_cancel_even_if_lookup_found_nothing() {
         send(new Unknown("timeout"));
         lookUpAndFindNothing();
 
@@ -99,7 +100,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_if_only_the_resend_was_declined() {
+    void rejects_cancel_if_only_the_resend_was_declined() {
         sendWithoutResponse();
         send(DECLINED);
 
@@ -107,21 +108,21 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_while_a_failure_is_still_looked_up() {
+    void rejects_cancel_while_failure_is_being_confirmed() {
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
-        store.answered(fence, SEND, FAILED);
+        store.storeResponse(fence, SEND, FAILED);
         store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ZERO, Decision.Explanation.because("check")));
 
         assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @Test
-    void rejects_if_the_gate_stopped_the_resend() {
+    void rejects_cancel_if_only_the_resend_was_stopped() {
         send(new Unknown("timeout"));
         lookUpAndFindNothing();
         lookUpAndFindNothing();
-        store.rows.isDue(job);
+        store.rows.makeDue(job);
         Reports.dashboardRefund(store, payment, 1_000);
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
@@ -133,16 +134,16 @@ class CancelRuleTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rejects_if_a_webhook_says_that_it_was_paid(boolean isProof) {
+    void rejects_cancel_if_webhook_reports_success(boolean isProof) {
         send(DECLINED);
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), isProof);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-1"), isProof);
 
         assertRejects(CancellationResult.InProgress.class);
     }
 
     @Test
-    void rejects_while_a_webhook_is_unread() {
-        store.evidenceArrived(job, ProviderEvent.CHANGED, false);
+    void rejects_cancel_until_webhook_is_evaluated() {
+        store.storeWebhook(job, ProviderEvent.CHANGED, false);
 
         assertRejects(CancellationResult.InProgress.class);
     }
@@ -150,13 +151,13 @@ class CancelRuleTest {
     private void send(ProviderOutcome outcome) {
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
-        store.answered(fence, SEND, outcome);
+        store.storeResponse(fence, SEND, outcome);
         writes.write(fence);
     }
 
     private void lookUpAndFindNothing() {
-        store.rows.goesBy(job, "2 HOUR");
-        store.conclude(store.claimed(job), RECONCILE, new ProviderOutcome.NotFound("key"));
+        store.rows.advanceTime(job, "2 HOUR");
+        store.callAndWrite(store.claimed(job), RECONCILE, new ProviderOutcome.NotFound("key"));
     }
 
     /** Leaves the refund due for a resend. */
@@ -173,8 +174,8 @@ class CancelRuleTest {
         assertThat(store.rows.openCases(payment)).isEmpty();
     }
 
-    private void assertRejects(Class<? extends CancellationResult> answer) {
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(answer);
+    private void assertRejects(Class<? extends CancellationResult> result) {
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(result);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
     }
 }

@@ -1,8 +1,8 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.core.NextAction.SEND;
-import static dev.refundfence.refund.WriteResult.Result.ALREADY_APPLIED;
-import static dev.refundfence.refund.WriteResult.Result.APPLIED;
+import static dev.refundfence.refund.WriteResult.Status.ALREADY_APPLIED;
+import static dev.refundfence.refund.WriteResult.Status.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Reports;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each closing step writes only what its name says. */
+/** Each workflow step that ends a claim (complete, reschedule, fail and so on) writes only its own kind of decision. */
 @Tag("service")
 class ChangedVerdictTest {
     @AutoClose
@@ -47,35 +47,35 @@ class ChangedVerdictTest {
         "PAID_ANOTHER_WAY, PAID_ANOTHER_WAY",
         "MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void only_the_matching_step_writes(Verdict verdict, RefundState state) {
+    void only_step_matching_the_decision_writes(Verdict verdict, RefundState state) {
         Fence fence = claimThatCallsFor(verdict);
 
         assertOtherStepsWriteNothing(fence, verdict);
 
-        WriteResult answer = writes.write(fence, verdict);
-        assertThat(answer.result()).isEqualTo(APPLIED);
-        assertThat(answer.refund().state()).isEqualTo(state);
+        WriteResult result = writes.write(fence, verdict);
+        assertThat(result.result()).isEqualTo(APPLIED);
+        assertThat(result.refund().state()).isEqualTo(state);
 
-        // After a Reset, the workflow may run any step for a claim that has ended.
+        // After a workflow reset, Temporal may run any step for a claim that has already ended.
         assertOtherStepsWriteNothing(fence, verdict);
         assertThat(writes.write(fence, verdict).result()).isEqualTo(ALREADY_APPLIED);
     }
 
     @Test
-    void webhook_turns_fail_into_complete() {
+    void success_webhook_changes_decision_from_fail_to_complete() {
         Fence fence = claimThatCallsFor(Verdict.FAIL);
         assertThat(writes.preview(fence)).isEqualTo(Verdict.FAIL);
 
-        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), true);
+        store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), true);
 
         assertOtherStepsWriteNothing(fence, Verdict.COMPLETE);
         assertThat(writes.write(fence, Verdict.COMPLETE).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 
-    // If manualReview answered "complete" here, the workflow would alternate between the two steps forever.
+    // If manualReview returned "complete" here, the workflow would alternate between the two steps forever.
     @Test
-    void all_steps_agree_on_review_for_a_taken_provider_id() {
-        store.conclude(store.held(), SEND, new Succeeded("pr-taken"));
+    void duplicate_provider_refund_id_always_leads_to_review() {
+        store.callAndWrite(store.newClaim(), SEND, new Succeeded("pr-taken"));
         Fence fence = answered(new Succeeded("pr-taken"));
 
         assertOtherStepsWriteNothing(fence, Verdict.MANUAL_REVIEW);
@@ -113,8 +113,8 @@ class ChangedVerdictTest {
     }
 
     private Fence answered(ProviderOutcome outcome) {
-        Fence fence = store.sending();
-        store.answered(fence, SEND, outcome);
+        Fence fence = store.newStartedSend();
+        store.storeResponse(fence, SEND, outcome);
         return fence;
     }
 

@@ -2,22 +2,22 @@ package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.refund.ClaimResult.Result.BUSY;
-import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
-import static dev.refundfence.refund.ClaimResult.Result.CLOSED;
-import static dev.refundfence.refund.ClaimResult.Result.IN_REVIEW;
-import static dev.refundfence.refund.ClaimResult.Result.NOT_DUE;
-import static dev.refundfence.refund.ClaimResult.Result.NOT_FOUND;
-import static dev.refundfence.refund.ClaimResult.Result.PAUSED;
-import static dev.refundfence.refund.ClaimResult.Result.SPENT;
+import static dev.refundfence.refund.ClaimResult.Status.BUSY;
+import static dev.refundfence.refund.ClaimResult.Status.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Status.CLOSED;
+import static dev.refundfence.refund.ClaimResult.Status.IN_REVIEW;
+import static dev.refundfence.refund.ClaimResult.Status.NOT_DUE;
+import static dev.refundfence.refund.ClaimResult.Status.NOT_FOUND;
+import static dev.refundfence.refund.ClaimResult.Status.PAUSED;
+import static dev.refundfence.refund.ClaimResult.Status.SPENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.StopReason;
@@ -50,7 +50,7 @@ class ClaimsTest {
     }
 
     @Test
-    void claim_raises_the_attempt_and_keeps_the_next_action() {
+    void claim_increments_attempt_and_keeps_next_action() {
         long job = store.accepted();
         ClaimResult claimed = store.claim(job);
         assertThat(claimed.fence().attempt().number()).isEqualTo(1);
@@ -61,8 +61,8 @@ class ClaimsTest {
     }
 
     @Test
-    void claim_repeated_by_its_id_gets_the_same_answer_and_no_second_attempt() {
-        Fence first = store.held();
+    void repeated_claim_returns_the_same_fence() {
+        Fence first = store.newClaim();
         assertThat(store.claims
                         .claim(store.rows.key(first.jobId()), first.claimId(), null)
                         .fence())
@@ -71,32 +71,32 @@ class ClaimsTest {
     }
 
     @Test
-    void takeover_repeated_by_its_id_is_still_a_lookup() {
-        Fence taken = store.takenOver(store.held());
+    void repeated_takeover_is_still_a_lookup() {
+        Fence taken = store.takeOver(store.newClaim());
         ClaimResult again = store.claim(taken.jobId(), taken.claimId());
         assertThat(again.fence()).isEqualTo(taken);
         assertThat(again.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 
     @Test
-    void claim_id_that_had_its_turn_is_spent() {
-        Fence lost = store.held();
-        store.takenOver(lost);
+    void claim_id_cannot_be_reused_after_takeover() {
+        Fence lost = store.newClaim();
+        store.takeOver(lost);
         assertThat(store.claim(lost.jobId(), lost.claimId()).result()).isEqualTo(SPENT);
     }
 
     @Test
-    void running_refund_is_busy_until_its_lease_is_over() {
-        Fence held = store.held();
+    void running_refund_cannot_be_claimed_during_its_lease() {
+        Fence held = store.newClaim();
         ClaimResult busy = store.claim(held.jobId());
         assertThat(busy.result()).isEqualTo(BUSY);
         assertThat(busy.refund().dueIn()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
     }
 
     @Test
-    void takeover_makes_it_reconcile_whatever_was_next() {
-        Fence lost = store.held();
-        store.rows.leaseIsOver(lost.jobId());
+    void takeover_always_starts_with_a_lookup() {
+        Fence lost = store.newClaim();
+        store.rows.expireLease(lost.jobId());
         ClaimResult taken = store.claim(lost.jobId());
         assertThat(taken.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
         assertThat(taken.fence().attempt().number()).isEqualTo(2);
@@ -106,7 +106,7 @@ class ClaimsTest {
     }
 
     @Test
-    void refund_that_is_not_due_says_how_long_it_waits() {
+    void early_claim_returns_time_until_refund_is_due() {
         long job = store.accepted();
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
         ClaimResult notDue = store.claim(job);
@@ -115,13 +115,13 @@ class ClaimsTest {
     }
 
     @Test
-    void account_of_another_process_is_paused_for_sends_and_lookups() {
+    void worker_for_another_account_cannot_claim_refund() {
         Claims other = new Claims(
                 store.transactions,
                 new Claims.Holder("worker-2", any -> Duration.ofSeconds(30)),
                 provider -> "acct_other");
-        Fence lost = store.held();
-        store.rows.leaseIsOver(lost.jobId());
+        Fence lost = store.newClaim();
+        store.rows.expireLease(lost.jobId());
         assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID(), null), "wrong_account");
         long waiting = store.accepted();
         store.rows.changeTime(waiting, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 10 MINUTE");
@@ -130,24 +130,24 @@ class ClaimsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void refund_of_an_account_that_no_process_serves_reaches_review_after_its_time_limit(boolean sent) {
-        long job = sent ? unanswered() : store.accepted();
-        assertThat(turnAtAnotherAccount(job)).isEqualTo(RefundState.READY);
+    void refund_of_unconfigured_account_eventually_needs_review(boolean sent) {
+        long job = sent ? sendWithoutResponse() : store.accepted();
+        assertThat(runWorkerForAnotherAccount(job)).isEqualTo(RefundState.READY);
 
-        store.rows.goesBy(job, "25 HOUR");
+        store.rows.advanceTime(job, "25 HOUR");
         store.rows.execute("UPDATE provider_controls SET changed_at = changed_at - INTERVAL 25 HOUR");
 
-        assertThat(turnAtAnotherAccount(job)).isEqualTo(RefundState.MANUAL_REVIEW);
+        assertThat(runWorkerForAnotherAccount(job)).isEqualTo(RefundState.MANUAL_REVIEW);
     }
 
-    private static long unanswered() {
-        Fence fence = store.sending();
+    private static long sendWithoutResponse() {
+        Fence fence = store.newStartedSend();
         store.writes.write(fence);
         return fence.jobId();
     }
 
-    /** Claims a refund that has been due for over an hour, and returns its state after the write. */
-    private static RefundState turnAtAnotherAccount(long job) {
+    /** Has a worker for another account claim a refund that has been due for over an hour. Returns the refund's state after the write. */
+    private static RefundState runWorkerForAnotherAccount(long job) {
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
         var holder = new Claims.Holder("worker-2", any -> Duration.ofSeconds(30));
         ClaimResult claim = new Claims(store.transactions, holder, provider -> "acct_other")
@@ -156,15 +156,15 @@ class ClaimsTest {
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
 
         assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NOT_READ, 0, send -> "request"))
-                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
+                .satisfies(ResultCode.stoppedBy(StopReason.WRONG_ACCOUNT));
         return store.writes.write(claim.fence()).refund().state();
     }
 
     @Test
-    void paused_sends_wait_while_lookups_go_on() {
+    void pause_blocks_sends_but_not_lookups() {
         long send = store.accepted();
-        Fence lost = store.held();
-        store.rows.leaseIsOver(lost.jobId());
+        Fence lost = store.newClaim();
+        store.rows.expireLease(lost.jobId());
         store.rows.pauseSends("credentials_rejected");
         try {
             assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID(), null), "credentials_rejected");
@@ -175,7 +175,7 @@ class ClaimsTest {
     }
 
     @Test
-    void review_and_closed_refunds_cannot_be_claimed() {
+    void finished_or_in_review_refund_cannot_be_claimed() {
         ClaimResult review = store.claim(store.inReview().jobId());
         assertThat(review.result()).isEqualTo(IN_REVIEW);
         assertThat(review.refund().reason()).isEqualTo("outcome_unknown");
@@ -185,35 +185,35 @@ class ClaimsTest {
     }
 
     @Test
-    void twelve_claims_at_the_same_time_have_one_winner() {
+    void concurrent_claims_have_one_winner() {
         long job = store.accepted();
-        List<ClaimResult> answers = Together.run(IntStream.range(0, 12)
-                .mapToObj(i -> Together.call(() -> store.claim(job)))
+        List<ClaimResult> results = Concurrently.run(IntStream.range(0, 12)
+                .mapToObj(i -> Concurrently.call(() -> store.claim(job)))
                 .toList());
-        assertThat(answers).filteredOn(ClaimResult::result, CLAIMED).hasSize(1);
-        assertThat(answers).filteredOn(ClaimResult::result, BUSY).hasSize(11);
+        assertThat(results).filteredOn(ClaimResult::result, CLAIMED).hasSize(1);
+        assertThat(results).filteredOn(ClaimResult::result, BUSY).hasSize(11);
         assertThat(store.rows.count(REFUND_ATTEMPTS, job)).isEqualTo(1);
     }
 
     @Test
-    void lease_is_checked_by_a_clock_that_is_read_after_the_lock_was_held() {
-        Fence lost = store.held();
-        // The lease ends after the claim's statement began to wait: by that statement's own clock it would still be
-        // running.
+    void lease_expiry_is_checked_after_taking_the_lock() {
+        Fence lost = store.newClaim();
+        // The lease expires after the claim's statement has started to wait for the lock. By that statement's own
+        // clock, the lease would still be valid.
         String endLease = "UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE id = " + lost.jobId();
-        ClaimResult answer = Blocked.whileLocked(store, lost.jobId(), endLease, () -> store.claim(lost.jobId()));
-        assertThat(answer.result()).isEqualTo(CLAIMED);
+        ClaimResult result = Blocked.whileLocked(store, lost.jobId(), endLease, () -> store.claim(lost.jobId()));
+        assertThat(result.result()).isEqualTo(CLAIMED);
     }
 
     @Test
-    void refund_of_another_database_is_not_found() {
+    void claim_of_unknown_refund_returns_not_found() {
         RefundKey unknown = StoreFixture.request("pay-nowhere", 1).key();
         assertThat(store.claims.claim(unknown, UUID.randomUUID(), null).result())
                 .isEqualTo(NOT_FOUND);
     }
 
-    private static void assertPaused(ClaimResult answer, String why) {
-        assertThat(answer.result()).isEqualTo(PAUSED);
-        assertThat(answer.refund().reason()).isEqualTo("paused: " + why);
+    private static void assertPaused(ClaimResult result, String why) {
+        assertThat(result.result()).isEqualTo(PAUSED);
+        assertThat(result.refund().reason()).isEqualTo("paused: " + why);
     }
 }

@@ -2,8 +2,8 @@ package dev.refundfence.engine.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.OutflowState;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Evidence about a closed refund goes to its outflows, in the transaction that stores it. */
+/** Evidence about a finished refund updates its outflows, in the transaction that stores the evidence. */
 @Tag("service")
 class ClosedRefundTest {
     static StoreFixture store;
@@ -37,22 +37,22 @@ class ClosedRefundTest {
     }
 
     @Test
-    void hint_of_a_return_makes_the_outflow_due_and_the_refund_is_not_claimed() {
+    void unconfirmed_return_schedules_lookup_without_reopening_refund() {
         long job = store.closedAsSucceeded().jobId();
 
-        store.evidenceArrived(job, failure("pr-" + job), false);
+        store.storeWebhook(job, failure("pr-" + job), false);
 
-        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLOSED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Status.CLOSED);
         assertThat(store.rows.unread(job)).isEmpty();
         assertThat(store.rows.outflow("pr-" + job).getNextLookupAt()).isNotNull();
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
     }
 
     @Test
-    void twelve_proofs_of_a_return_open_the_balance_once() {
+    void concurrent_return_webhooks_restore_the_balance_once() {
         long job = store.closedAsSucceeded().jobId();
 
-        Together.run(Collections.nCopies(12, () -> store.returned(job)));
+        Concurrently.run(Collections.nCopies(12, () -> store.returned(job)));
 
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("account_closed");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
@@ -63,24 +63,24 @@ class ClosedRefundTest {
     }
 
     @Test
-    void proven_success_that_arrives_after_the_return_changes_nothing() {
+    void success_webhook_after_return_changes_nothing() {
         long job = store.returned(store.closedAsSucceeded().jobId());
 
-        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
         assertThat(store.rows.outflow("pr-" + job).getState()).isEqualTo(OutflowState.REVERSED);
         assertThat(cases(job)).isEmpty();
     }
 
     @Test
-    void success_after_a_failure_counts_as_a_hint_and_is_a_case_as_a_proof_until_it_is_booked() {
+    void proven_success_after_failure_opens_a_case() {
         long job = store.closedAsFailed().jobId();
 
-        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
+        store.storeWebhook(job, new Succeeded("pr-" + job), false);
         assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
         assertThat(cases(job)).isEmpty();
 
-        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new Succeeded("pr-" + job), true);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
         assertThat(cases(job)).containsExactly("succeeded_after_failed");
 
@@ -92,9 +92,9 @@ class ClosedRefundTest {
     }
 
     @Test
-    void only_a_success_can_be_returned() {
+    void failed_refund_never_becomes_returned() {
         long job = store.closedAsFailed().jobId();
-        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
         store.returned(job);
 
@@ -104,30 +104,30 @@ class ClosedRefundTest {
     }
 
     @Test
-    void evidence_against_a_rejection_does_not_change_the_rejection_that_the_caller_gets() {
+    void success_webhook_does_not_change_rejected_requests_response() {
         ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
-        IntakeResult rejected = store.acceptances.accept(tooMuch);
+        IntakeResult rejected = store.refundIntake.accept(tooMuch);
         long job = store.rows.jobId(tooMuch.key());
 
-        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
         assertThat(cases(job)).contains("succeeded_after_failed");
-        assertThat(store.acceptances.accept(tooMuch)).isEqualTo(rejected);
+        assertThat(store.refundIntake.accept(tooMuch)).isEqualTo(rejected);
     }
 
     @Test
-    void refund_that_was_paid_twice_is_returned_only_when_both_have_come_back() {
+    void refund_paid_twice_needs_both_payouts_returned() {
         long job = store.closedAsSucceeded().jobId();
-        store.evidenceArrived(job, new Succeeded("second-" + job), true);
+        store.storeWebhook(job, new Succeeded("second-" + job), true);
         assertThat(cases(job)).containsExactly("paid_twice");
         assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
 
         store.returned(job);
-        store.evidenceArrived(job, failure("second-" + job), false);
+        store.storeWebhook(job, failure("second-" + job), false);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(cases(job)).containsExactly("recorded_refund_mismatch");
 
-        store.evidenceArrived(job, failure("second-" + job), true);
+        store.storeWebhook(job, failure("second-" + job), true);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         assertThat(cases(job)).isEmpty();
     }

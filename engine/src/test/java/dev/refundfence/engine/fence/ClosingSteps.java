@@ -9,7 +9,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteResult;
 import java.util.function.Function;
 
-/** Ends a claim as the workflow does: runs the step for the expected verdict, and another step if the verdict has changed. */
+/** Ends a claim as the workflow does: runs the step for the expected decision, and then another step if the decision has changed. */
 public record ClosingSteps(FencedWrites fenced) {
 
     public ClosingSteps(Transactions transactions, String worker, Function<String, ProviderContract> contracts) {
@@ -18,11 +18,11 @@ public record ClosingSteps(FencedWrites fenced) {
 
     /** Runs {@code step} for the first verdict, and again for each new verdict that it returns. */
     public static WriteResult follow(Verdict first, Function<Verdict, WriteResult> step) {
-        WriteResult answer = step.apply(first);
-        return answer.newVerdict() == null ? answer : follow(answer.newVerdict(), step);
+        WriteResult result = step.apply(first);
+        return result.newVerdict() == null ? result : follow(result.newVerdict(), step);
     }
 
-    /** Writes what the evidence calls for. */
+    /** Writes the decision that follows from the stored evidence. */
     public WriteResult write(Fence fence) {
         return follow(fenced.preview(fence), verdict -> fenced.write(fence, verdict));
     }

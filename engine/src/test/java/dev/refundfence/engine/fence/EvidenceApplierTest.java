@@ -1,12 +1,12 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.core.NextAction.RECONCILE;
-import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Status.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What evidence does to a refund in the transaction that stores it, and what each write leaves unread. */
+/** How evidence affects a refund in the transaction that stores it, and when that evidence counts as evaluated. */
 @Tag("service")
 class EvidenceApplierTest {
     static StoreFixture store;
@@ -68,10 +68,10 @@ class EvidenceApplierTest {
         "failed, failed, true, false",
         "returned, succeeded, false, false"
     })
-    void evidence_that_matters_makes_a_lookup_due_and_moves_no_money(
-            String state, String says, boolean proof, boolean matters) {
+    void relevant_webhook_schedules_lookup_without_changing_balance(
+            String state, String reported, boolean proof, boolean matters) {
         long job = switch (state) {
-            case "waiting" -> waits(store.sending());
+            case "waiting" -> rescheduleLookup(store.newStartedSend());
             case "review" -> store.inReview().jobId();
             case "succeeded" -> store.closedAsSucceeded().jobId();
             case "failed" -> store.closedAsFailed().jobId();
@@ -80,7 +80,7 @@ class EvidenceApplierTest {
         RefundJobsRecord before = store.rows.job(job);
         StoredPayment balance = StoredPayment.of(store.rows.paymentOf(job));
 
-        store.evidenceArrived(job, outcome(job, says), proof);
+        store.storeWebhook(job, outcome(job, reported), proof);
 
         assertThat(StoredPayment.of(store.rows.paymentOf(job))).isEqualTo(balance);
         assertThat(store.rows.unread(job)).hasSize(matters ? 1 : 0);
@@ -93,46 +93,46 @@ class EvidenceApplierTest {
         }
     }
 
-    private static ProviderOutcome outcome(long job, String says) {
-        return says.equals("changed")
+    private static ProviderOutcome outcome(long job, String reported) {
+        return reported.equals("changed")
                 ? ProviderEvent.CHANGED
                 : OutcomeColumns.toOutcome(
-                        LowerCaseEnum.parse(OutcomeKind.class, says.replace("another ", "")),
-                        says.startsWith("another") ? "another-" + job : "pr-" + job,
+                        LowerCaseEnum.parse(OutcomeKind.class, reported.replace("another ", "")),
+                        reported.startsWith("another") ? "another-" + job : "pr-" + job,
                         "words",
                         null,
                         false);
     }
 
     @Test
-    void reopened_review_has_its_record_and_no_review_reason() {
+    void reopened_review_is_logged_and_clears_its_reason() {
         long job = store.reopened(store.inReview().jobId());
         assertThat(store.rows.causes(job)).endsWith("review", "reopened");
         assertThat(store.rows.job(job).getReviewReason()).isNull();
     }
 
     @Test
-    void hint_turns_a_send_that_is_due_into_a_lookup_and_does_not_delay_it() {
+    void webhook_replaces_due_send_with_a_lookup() {
         long job = store.accepted();
         Instant due = store.rows.job(job).getNextRunAt();
-        store.evidenceArrived(job, ProviderEvent.CHANGED, false);
+        store.storeWebhook(job, ProviderEvent.CHANGED, false);
         assertThat(store.rows.job(job).getNextAction()).isEqualTo(NextAction.RECONCILE);
         assertThat(store.rows.job(job).getNextRunAt()).isEqualTo(due);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void hints_cause_one_lookup_per_polling_interval(boolean review) {
+    void webhooks_trigger_one_lookup_per_polling_interval(boolean review) {
         long job = store.reopened(store.inReview().jobId());
         Fence lookUp = store.claimed(job);
         if (review) {
-            store.toReview(lookUp);
+            store.moveToReview(lookUp);
         } else {
-            waits(lookUp);
+            rescheduleLookup(lookUp);
         }
         Instant written = store.rows.attempt(lookUp).getEndedAt();
 
-        long hint = store.evidenceArrived(job, ProviderEvent.CHANGED, false);
+        long hint = store.storeWebhook(job, ProviderEvent.CHANGED, false);
 
         assertThat(store.rows.job(job).getNextRunAt())
                 .isAfterOrEqualTo(written.plus(
@@ -142,33 +142,33 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void hint_waits_for_retry_after_and_a_proof_does_not_because_it_needs_no_call() {
-        Fence fence = store.takenOver(store.sending());
+    void only_unconfirmed_webhook_waits_for_retry_after() {
+        Fence fence = store.takeOver(store.newStartedSend());
         long job = fence.jobId();
-        store.conclude(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
+        store.callAndWrite(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
 
-        store.evidenceArrived(job, StoreFixture.succeeded(fence), false);
+        store.storeWebhook(job, StoreFixture.succeeded(fence), false);
         assertThat(store.rows.job(job).getNextRunAt())
                 .isEqualTo(store.rows.attempt(fence).getEndedAt().plus(Duration.ofMinutes(30)));
 
-        store.evidenceArrived(job, StoreFixture.succeeded(fence), true);
+        store.storeWebhook(job, StoreFixture.succeeded(fence), true);
         Fence next = store.claimed(job);
-        assertThat(store.begin(next, RECONCILE)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+        assertThat(store.begin(next, RECONCILE)).satisfies(ResultCode.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.writes.write(next).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.unread(job)).isEmpty();
     }
 
     @Test
-    void closing_leaves_a_hint_against_that_end_to_the_outflow() {
-        Fence first = store.sending();
+    void failure_webhook_is_still_checked_after_refund_succeeds() {
+        Fence first = store.newStartedSend();
         long job = first.jobId();
-        store.evidenceArrived(job, outcome(job, "failed"), false);
-        store.evidenceArrived(job, outcome(job, "succeeded"), false);
+        store.storeWebhook(job, outcome(job, "failed"), false);
+        store.storeWebhook(job, outcome(job, "succeeded"), false);
         store.writes.write(first);
         assertThat(store.rows.unread(job)).isEmpty();
-        store.rows.isDue(job);
+        store.rows.makeDue(job);
 
-        RefundStatus closed = store.conclude(store.claimed(job), RECONCILE, outcome(job, "succeeded"))
+        RefundStatus closed = store.callAndWrite(store.claimed(job), RECONCILE, outcome(job, "succeeded"))
                 .refund();
 
         assertThat(closed.state()).isEqualTo(RefundState.SUCCEEDED);
@@ -178,7 +178,7 @@ class EvidenceApplierTest {
         assertThat(store.rows.outflow("pr-" + job).getNextLookupAt()).isNotNull();
     }
 
-    private static long waits(Fence fence) {
+    private static long rescheduleLookup(Fence fence) {
         store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ofHours(1), Explanation.because("pending")));
         return fence.jobId();
     }

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each condition of the fence's statements, alone: in every test only that condition tells the stale fence from the current one. */
+/**
+ * Tests each condition of the fence's statements separately. In each test, only that one condition distinguishes the stale fence from the
+ * current one.
+ */
 @Tag("service")
 class FenceStatementsTest {
     private static final Instant NOW = Instant.parse("2027-01-01T10:00:00Z");
@@ -74,27 +77,27 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void current_fence_matches_even_after_its_lease(Statement statement) {
-        Fence fence = store.held();
-        store.rows.leaseIsOver(fence.jobId());
+    void current_fence_matches_after_its_lease_expires(Statement statement) {
+        Fence fence = store.newClaim();
+        store.rows.expireLease(fence.jobId());
 
         assertThat(statement.matches(fence)).isTrue();
     }
 
     @ParameterizedTest
     @EnumSource
-    void fence_with_another_refunds_id_matches_nothing(Statement statement) {
-        Fence fence = store.held();
+    void fence_with_another_refunds_id_matches_no_row(Statement statement) {
+        Fence fence = store.newClaim();
 
-        assertThat(statement.matches(new Fence(store.held().jobId(), fence.attempt(), fence.claimId())))
+        assertThat(statement.matches(new Fence(store.newClaim().jobId(), fence.attempt(), fence.claimId())))
                 .isFalse();
     }
 
     @ParameterizedTest
     @EnumSource
-    void fence_with_an_earlier_attempt_matches_nothing(Statement statement) {
-        Fence late = store.held();
-        Fence current = store.takenOver(late);
+    void fence_with_earlier_attempt_matches_no_row(Statement statement) {
+        Fence late = store.newClaim();
+        Fence current = store.takeOver(late);
 
         assertThat(statement.matches(new Fence(late.jobId(), late.attempt(), current.claimId())))
                 .isFalse();
@@ -102,14 +105,14 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void fence_whose_attempt_was_issued_again_after_a_restore_matches_nothing(Statement statement) {
-        assertThat(statement.matches(newFence(store.held().jobId(), 1))).isFalse();
+    void fence_with_wrong_claim_id_matches_no_row(Statement statement) {
+        assertThat(statement.matches(newFence(store.newClaim().jobId(), 1))).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"LOCK", "TAKE_OVER", "UPDATE_DURING_CLAIM", "END_CLAIM"})
-    void refund_that_is_not_running_is_under_no_fence(Statement statement) {
-        Fence fence = store.held();
+    void fence_matches_only_a_running_refund(Statement statement) {
+        Fence fence = store.newClaim();
         store.rows.execute("UPDATE refund_jobs SET state = 'ready' WHERE id = " + fence.jobId());
 
         assertThat(statement.matches(fence)).isFalse();
@@ -117,34 +120,34 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void worker_that_was_taken_over_matches_nothing(Statement statement) {
-        Fence late = store.held();
-        store.takenOver(late);
+    void old_fence_matches_no_row_after_takeover(Statement statement) {
+        Fence late = store.newClaim();
+        store.takeOver(late);
 
         assertThat(statement.matches(late)).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"BEGIN_CALL", "STOP_CALL"})
-    void call_that_has_begun_is_neither_begun_again_nor_declared_stopped(Statement statement) {
-        assertThat(statement.matches(store.sending())).isFalse();
+    void started_call_cannot_be_restarted_or_stopped(Statement statement) {
+        assertThat(statement.matches(store.newStartedSend())).isFalse();
     }
 
     @Test
-    void claim_takes_only_its_own_refund() {
+    void claim_updates_only_the_requested_refund() {
         store.accepted();
 
         assertThat(claims(store.accepted(), 1)).isTrue();
     }
 
     @Test
-    void claim_does_not_take_a_running_refund() {
-        assertThat(claims(store.held().jobId(), 2)).isFalse();
+    void claim_does_not_match_a_running_refund() {
+        assertThat(claims(store.newClaim().jobId(), 2)).isFalse();
     }
 
     @Test
-    void claim_does_not_issue_an_attempt_twice() {
-        Fence first = store.held();
+    void claim_never_reuses_an_attempt_number() {
+        Fence first = store.newClaim();
         store.write(
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("later")));
 
@@ -152,23 +155,23 @@ class FenceStatementsTest {
     }
 
     @Test
-    void result_whose_update_matches_no_row_books_nothing() {
-        Fence fence = store.sending();
+    void rejected_write_records_no_payout() {
+        Fence fence = store.newStartedSend();
 
-        WriteResult answer = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {
-            // As if the lock had failed to keep a takeover out.
+        WriteResult result = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {
+            // Simulates a takeover that the lock failed to prevent.
             refund.sql.execute("UPDATE refund_jobs SET attempt = 2 WHERE id = ?", fence.jobId());
             return new Decision.Complete("pr-" + fence.jobId());
         });
 
-        assertThat(answer).isEqualTo(WriteResult.SUPERSEDED);
+        assertThat(result).isEqualTo(WriteResult.SUPERSEDED);
         assertThat(store.rows.count(OUTFLOWS, fence.jobId())).isZero();
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isZero();
     }
 
     @Test
-    void begin_call_whose_update_matches_no_row_allows_no_send() {
-        Fence fence = store.held();
+    void send_is_blocked_if_its_attempt_has_ended() {
+        Fence fence = store.newClaim();
         store.transactions.write(sql -> new FenceStatements(sql, fence).closeAttempt(TransitionCause.TAKEN_OVER, NOW));
 
         assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(BeginCallResult.Superseded.class);

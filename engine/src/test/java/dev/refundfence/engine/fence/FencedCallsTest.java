@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.types.BeginCallResult;
@@ -55,8 +55,8 @@ class FencedCallsTest {
     }
 
     @Test
-    void first_send_is_begun_with_the_values_from_the_row_and_its_request_is_stored() {
-        Fence fence = store.held();
+    void first_send_stores_its_request_and_time() {
+        Fence fence = store.newClaim();
         Begun begun = (Begun) store.begin(fence, NextAction.SEND);
         SendRequest send = begun.send();
         assertThat(send.sentRequest()).isEqualTo("request of " + send.providerKey());
@@ -69,41 +69,42 @@ class FencedCallsTest {
     }
 
     @Test
-    void begin_twice_lets_only_the_first_through() {
-        Fence fence = store.held();
+    void claim_allows_only_one_call() {
+        Fence fence = store.newClaim();
         assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
         assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginCallResult.AlreadySent());
     }
 
     @Test
-    void twelve_copies_of_one_execution_begin_one_call() {
-        Fence fence = store.held();
-        List<BeginCallResult> answers = Together.run(IntStream.range(0, 12)
-                .mapToObj(i -> Together.call(() -> store.begin(fence, NextAction.SEND)))
+    void concurrent_activity_copies_start_only_one_call() {
+        Fence fence = store.newClaim();
+        List<BeginCallResult> results = Concurrently.run(IntStream.range(0, 12)
+                .mapToObj(i -> Concurrently.call(() -> store.begin(fence, NextAction.SEND)))
                 .toList());
-        assertThat(answers).filteredOn(Begun.class::isInstance).hasSize(1);
-        assertThat(answers)
+        assertThat(results).filteredOn(Begun.class::isInstance).hasSize(1);
+        assertThat(results)
                 .filteredOn(new BeginCallResult.AlreadySent()::equals)
                 .hasSize(11);
     }
 
     @Test
-    void sender_that_wakes_after_a_takeover_does_not_send() {
-        Fence lost = store.held();
-        store.takenOver(lost);
+    void stale_worker_cannot_send_after_takeover() {
+        Fence lost = store.newClaim();
+        store.takeOver(lost);
         assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new BeginCallResult.Superseded());
         assertThat(store.rows.attempt(lost).getCalledAt()).isNull();
     }
 
     @Test
-    void claim_id_that_was_never_given_begins_nothing() {
-        Fence fence = store.held();
-        assertThat(store.begin(Rows.foreign(fence), NextAction.SEND)).isEqualTo(new BeginCallResult.Superseded());
+    void unknown_claim_id_cannot_start_a_call() {
+        Fence fence = store.newClaim();
+        assertThat(store.begin(Rows.withUnknownClaimId(fence), NextAction.SEND))
+                .isEqualTo(new BeginCallResult.Superseded());
     }
 
     @Test
-    void claim_for_a_lookup_begins_no_send() {
-        Fence taken = store.takenOver(store.held());
+    void claim_for_lookup_cannot_start_a_send() {
+        Fence taken = store.takeOver(store.newClaim());
         assertThatThrownBy(() -> store.begin(taken, NextAction.SEND)).isInstanceOf(IllegalStateException.class);
         assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
         assertThat(store.begin(taken, NextAction.RECONCILE)).isInstanceOf(Begun.class);
@@ -111,28 +112,28 @@ class FencedCallsTest {
 
     @Test
     void lookup_does_not_count_as_a_send() {
-        Fence taken = store.takenOver(store.held());
+        Fence taken = store.takeOver(store.newClaim());
         store.begin(taken, NextAction.RECONCILE);
         assertThat(store.rows.job(taken.jobId()).getFirstSentAt()).isNull();
         assertThat(store.rows.job(taken.jobId()).getSentRequest()).isNull();
     }
 
     @Test
-    void account_of_another_process_begins_nothing_not_even_a_lookup() {
+    void worker_for_another_account_cannot_call_provider() {
         FencedCalls other = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
-        Fence send = store.held();
-        Fence lookUp = store.takenOver(store.held());
+        Fence send = store.newClaim();
+        Fence lookUp = store.takeOver(store.newClaim());
         assertThat(other.begin(send, NextAction.SEND, PaymentRead.NOT_READ, 0, sendRequest -> ""))
-                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
+                .satisfies(ResultCode.stoppedBy(StopReason.WRONG_ACCOUNT));
         assertThat(other.begin(lookUp, NextAction.RECONCILE, PaymentRead.NOT_READ, 0, sendRequest -> ""))
-                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
+                .satisfies(ResultCode.stoppedBy(StopReason.WRONG_ACCOUNT));
     }
 
     @Test
-    void paused_sends_begin_nothing_while_lookups_do() {
-        Fence send = store.held();
-        Fence lookUp = store.takenOver(store.held());
+    void pause_blocks_sends_but_not_lookups() {
+        Fence send = store.newClaim();
+        Fence lookUp = store.takeOver(store.newClaim());
         store.rows.pauseSends(null);
         try {
             assertThat(store.begin(send, NextAction.SEND))
@@ -144,69 +145,69 @@ class FencedCallsTest {
     }
 
     @Test
-    void disputed_payment_begins_no_send_but_lookups() {
-        Fence send = store.held();
+    void dispute_blocks_sends_but_not_lookups() {
+        Fence send = store.newClaim();
         store.rows.dispute(store.rows.job(send.jobId()).getPaymentId());
-        assertThat(store.begin(send, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTED));
-        Fence taken = store.takenOver(send);
+        assertThat(store.begin(send, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.DISPUTED));
+        Fence taken = store.takeOver(send);
         assertThat(store.begin(taken, NextAction.RECONCILE)).isInstanceOf(Begun.class);
     }
 
     @Test
-    void resend_while_a_send_is_open_obeys_the_age_of_the_key() {
+    void resend_is_blocked_when_idempotency_key_is_too_old() {
         Fence again = resending(new Unknown("timeout"));
-        // Key life 24 h, less 2 s slack, 6 s exchange and 1 h in flight.
+        // The resend window is the key's 24 hours, minus 2 s to start, 6 s for the HTTP exchange and 1 hour in flight.
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82793 SECOND");
-        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+        assertThat(store.begin(again, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.LOOK_UP_FIRST));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82700 SECOND");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
     }
 
     @Test
-    void resend_is_the_first_request_to_the_byte() {
+    void resend_repeats_the_first_request_exactly() {
         Fence again = resending(new Unknown("timeout"));
-        Begun begun =
-                (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "rendered anew");
+        Begun begun = (Begun)
+                store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "a different request");
         assertThat(begun.send().sentRequest()).startsWith("request of ");
     }
 
     @Test
-    void key_may_be_of_any_age_when_no_send_ever_reached_the_provider() {
+    void key_age_is_ignored_if_nothing_reached_provider() {
         Fence again = resending(new NotSent("connection refused"));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 30 DAY");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
     }
 
     @Test
-    void lease_that_does_not_cover_the_exchange_begins_nothing() {
-        Fence fence = store.held();
+    void call_is_blocked_if_lease_is_too_short() {
+        Fence fence = store.newClaim();
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
-        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.STALLED));
         // A lookup may take three requests of six seconds each.
-        Fence taken = store.takenOver(fence);
+        Fence taken = store.takeOver(fence);
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 17 SECOND");
-        assertThat(store.begin(taken, NextAction.RECONCILE)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+        assertThat(store.begin(taken, NextAction.RECONCILE)).satisfies(ResultCode.stoppedBy(StopReason.STALLED));
         assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
     }
 
     @Test
-    void only_a_begun_call_has_an_outcome_and_the_first_one_stays() {
-        Fence fence = store.held();
-        store.endedWithoutResponse(fence, new NotSent("rejected"));
+    void only_first_outcome_of_started_call_is_stored() {
+        Fence fence = store.newClaim();
+        store.storeResultWithoutResponse(fence, new NotSent("rejected"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
         store.begin(fence, NextAction.SEND);
-        store.endedWithoutResponse(fence, new Unknown("timeout"));
-        store.endedWithoutResponse(fence, new NotSent("rejected"));
+        store.storeResultWithoutResponse(fence, new Unknown("timeout"));
+        store.storeResultWithoutResponse(fence, new NotSent("rejected"));
         assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
     }
 
     @Test
     void slow_payment_read_does_not_stop_the_send() {
         FencedCalls calls = readingCalls(FencedCalls.MAX_DELAY_AFTER_CLAIM);
-        Fence fence = store.held();
-        store.rows.goesBy(fence.jobId(), "18 SECOND");
+        Fence fence = store.newClaim();
+        store.rows.advanceTime(fence.jobId(), "18 SECOND");
 
-        assertThat(AnswerWord.of(StoreFixture.begin(calls, fence, NextAction.SEND)))
+        assertThat(ResultCode.of(StoreFixture.begin(calls, fence, NextAction.SEND)))
                 .isEqualTo("begun");
     }
 
@@ -214,27 +215,27 @@ class FencedCallsTest {
     void send_needs_a_payment_read() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
 
-        assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
-                .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+        assertThat(calls.begin(store.newClaim(), NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
+                .satisfies(ResultCode.stoppedBy(StopReason.STALLED));
     }
 
     @Test
-    void no_read_is_prepared_without_a_claim_or_a_list_of_refunds() {
+    void payment_read_needs_current_claim_and_provider_support() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         assertThat(calls.prepareRead(fence)).isNotNull();
         assertThat(store.calls.prepareRead(fence)).isNull();
 
-        store.takenOver(fence);
+        store.takeOver(fence);
 
         assertThat(calls.prepareRead(fence)).isNull();
     }
 
     @Test
-    void prepared_read_expects_only_confirmed_refunds() {
+    void expected_refund_total_includes_only_confirmed_refunds() {
         String payment = store.payment();
         Fence paid = store.claimed(store.accepted(payment));
-        store.conclude(paid, NextAction.SEND, StoreFixture.succeeded(paid));
+        store.callAndWrite(paid, NextAction.SEND, StoreFixture.succeeded(paid));
         Fence fence = store.claimed(store.accepted(payment));
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
         assertThat(calls.prepareRead(fence).query().knownRefundedMinor()).isEqualTo(1_500);
@@ -251,7 +252,7 @@ class FencedCallsTest {
     @Test
     void payment_change_during_the_read_causes_another_read() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         long job = fence.jobId();
         FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
         PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
@@ -264,7 +265,7 @@ class FencedCallsTest {
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.SEND);
         assertThat(store.rows.job(job).getFirstSentAt()).isNull();
 
-        store.rows.isDue(job);
+        store.rows.makeDue(job);
         assertThat(StoreFixture.begin(calls, store.claimed(job), NextAction.SEND))
                 .isInstanceOf(Begun.class);
     }
@@ -272,13 +273,13 @@ class FencedCallsTest {
     @Test
     void dashboard_refund_during_the_read_stops_the_send() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
-        Fence fence = store.held();
+        Fence fence = store.newClaim();
         FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
         PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
         Reports.dashboardRefund(store, store.rows.job(fence.jobId()).getPaymentId(), 1_500);
 
         assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
-                .satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
+                .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }
 
     /** For a provider that can show a payment, and whose requests take up to seven seconds. */
@@ -290,49 +291,49 @@ class FencedCallsTest {
     }
 
     @Test
-    void call_begins_soon_after_its_claim_or_is_not_sent() {
+    void call_is_blocked_if_started_too_late() {
         FencedCalls prompt = new FencedCalls(
                 store.transactions, StoreFixture::contract, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
-        Fence fence = store.held();
-        store.rows.goesBy(fence.jobId(), "6 SECOND");
+        Fence fence = store.newClaim();
+        store.rows.advanceTime(fence.jobId(), "6 SECOND");
         assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
-                .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+                .satisfies(ResultCode.stoppedBy(StopReason.STALLED));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);
-        assertThat(refund.reason()).isEqualTo("not sent: the claim is too old for the rate limit that counted it");
+        assertThat(refund.reason()).isEqualTo("not sent: the worker took too long to start the call");
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
     }
 
     @Test
-    void planned_resend_does_not_begin_over_the_old_holders_success() {
-        Fence old = store.sending();
+    void late_success_response_stops_a_planned_resend() {
+        Fence old = store.newStartedSend();
         store.write(old, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
         Fence again = store.claimed(old.jobId());
-        store.answered(old, NextAction.SEND, StoreFixture.succeeded(old));
-        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+        store.storeResponse(old, NextAction.SEND, StoreFixture.succeeded(old));
+        assertThat(store.begin(again, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.writes.write(again).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 
     @Test
-    void unread_hint_stops_a_send_and_a_lookup_comes_next() {
-        Fence fence = store.held();
-        store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
-        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+    void new_webhook_stops_send_until_after_lookup() {
+        Fence fence = store.newClaim();
+        store.storeWebhook(fence.jobId(), ProviderEvent.CHANGED, false);
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 
     @ParameterizedTest
     @CsvSource({"false, begun", "true, look_up_first"})
-    void lookup_begins_over_a_hint_and_not_over_a_proof(boolean proof, String answer) {
-        Fence fence = store.takenOver(store.sending());
-        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), proof);
-        assertThat(AnswerWord.of(store.begin(fence, NextAction.RECONCILE))).isEqualTo(answer);
+    void lookup_is_skipped_only_if_success_is_proven(boolean proof, String expected) {
+        Fence fence = store.takeOver(store.newStartedSend());
+        store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), proof);
+        assertThat(ResultCode.of(store.begin(fence, NextAction.RECONCILE))).isEqualTo(expected);
     }
 
-    /** A claim for a second send, after a first one that was begun and ended as that. */
+    /** Returns a claim for a second send, after a first send that ended with this outcome. */
     private static Fence resending(ProviderOutcome first) {
-        Fence fence = store.sending();
-        store.endedWithoutResponse(fence, first);
+        Fence fence = store.newStartedSend();
+        store.storeResultWithoutResponse(fence, first);
         store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
         return store.claimed(fence.jobId());
     }

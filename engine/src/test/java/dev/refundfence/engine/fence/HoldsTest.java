@@ -6,8 +6,8 @@ import static dev.refundfence.provider.Dispute.Status.WON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.LockedPayment;
@@ -29,7 +29,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancellationResult;
-import dev.refundfence.refund.ClaimResult.Result;
+import dev.refundfence.refund.ClaimResult.Status;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -52,12 +52,12 @@ class HoldsTest {
     private final long job = store.accepted(payment);
 
     @Test
-    void waiting_refund_is_held_while_the_dispute_is_open_and_sent_when_it_is_won() {
+    void refund_is_held_until_dispute_is_won() {
         report(OPEN);
 
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
         assertThat(store.rows.job(job).getPendingReason()).isEqualTo(HoldReason.DISPUTED.text());
-        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(store.claim(job).result()).isEqualTo(Status.HELD);
         assertThat(store.rows.attempts(job)).isEmpty();
 
         report(WON);
@@ -68,7 +68,7 @@ class HoldsTest {
     }
 
     @Test
-    void held_refund_is_neither_queued_nor_old_once_its_workflow_has_seen_the_hold() {
+    void held_refund_does_not_count_as_backlog() {
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 9 DAY, next_run_at = created_at");
         report(OPEN);
         store.claim(job);
@@ -89,7 +89,7 @@ class HoldsTest {
     }
 
     @Test
-    void the_callers_mark_sets_and_lifts_the_hold_at_once() {
+    void callers_dispute_flag_sets_and_lifts_hold() {
         store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
@@ -98,13 +98,13 @@ class HoldsTest {
     }
 
     @Test
-    void whole_lost_dispute_ends_the_refund_as_paid_another_way() {
+    void full_chargeback_finishes_refund_as_paid_another_way() {
         Reports.dispute(store, payment, OPEN, 10_000);
         Reports.dispute(store, payment, LOST, 10_000);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
 
         Fence fence = store.claimed(job);
-        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.DISPUTE_LOST));
         assertThat(store.writes.write(fence).refund().state()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
 
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
@@ -116,18 +116,18 @@ class HoldsTest {
     /** The refund is for 15.00 of 100.00. */
     @ParameterizedTest
     @CsvSource({"749, begun", "750, possible_duplicate", "9999, exceeds_refundable"})
-    void partial_lost_dispute_is_external_money(long lostMinor, String result) {
+    void partial_chargeback_counts_as_external_money(long lostMinor, String result) {
         Reports.dispute(store, payment, OPEN, lostMinor);
         Reports.dispute(store, payment, LOST, lostMinor);
 
-        assertThat(AnswerWord.of(store.begin(store.claimed(job), NextAction.SEND)))
+        assertThat(ResultCode.of(store.begin(store.claimed(job), NextAction.SEND)))
                 .isEqualTo(result);
     }
 
     @Test
-    void whole_lost_dispute_opens_no_case_for_two_requesters() {
+    void full_chargeback_with_two_requesters_opens_no_case() {
         ValidRefundRequest atDesk = StoreFixture.request(payment, 500);
-        store.acceptances.accept(atDesk, new Requester.Operator("ann"));
+        store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         Reports.dispute(store, payment, LOST, 10_000);
 
         for (long refund : List.of(job, store.rows.jobId(atDesk.key()))) {
@@ -141,7 +141,7 @@ class HoldsTest {
 
     @ParameterizedTest
     @EnumSource
-    void pause_only_delays_a_refund_whatever_words_the_operator_chose(StopReason words) {
+    void pause_reason_text_does_not_affect_the_decision(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
                 .change(
@@ -158,7 +158,7 @@ class HoldsTest {
     }
 
     @Test
-    void refund_with_an_open_send_is_not_held_and_not_failed() {
+    void dispute_does_not_hold_or_finish_sent_refund() {
         Fence first = store.claimed(job);
         store.begin(first, NextAction.SEND);
         store.write(
@@ -169,14 +169,14 @@ class HoldsTest {
         Reports.dispute(store, payment, LOST, 10_000);
 
         Fence resend = store.claimed(job);
-        assertThat(store.begin(resend, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
+        assertThat(store.begin(resend, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.DISPUTE_LOST));
         assertThat(store.writes.write(resend).refund().state()).isEqualTo(RefundState.READY);
     }
 
     @Test
-    void refund_that_no_longer_fits_goes_to_review_unsent() {
+    void refund_exceeding_balance_needs_review_before_send() {
         Fence other = store.claimed(store.accepted(payment));
-        store.toReview(other);
+        store.moveToReview(other);
         store.decide(store.proposal(
                 other.jobId(), Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded("pr-more", 9_000L)));
 
@@ -196,10 +196,10 @@ class HoldsTest {
     }
 
     @Test
-    void evidence_has_a_held_refund_looked_up() {
+    void webhook_triggers_lookup_of_held_refund() {
         report(OPEN);
 
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), false);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-1"), false);
 
         assertThat(store.claim(job).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
     }
@@ -209,7 +209,7 @@ class HoldsTest {
     }
 
     @Test
-    void dispute_reads_the_books_once_for_all_refunds_that_it_holds() {
+    void holding_many_refunds_reads_payment_records_once() {
         assertThat(rowsReadToHold(40)).isLessThan(5 * rowsReadToHold(10));
     }
 

@@ -12,11 +12,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the code that writes a refund's row with the list in {@code docs/reference/sql.md}. */
+/** Lists every method that writes to {@code refund_jobs}, so that nobody adds a write that bypasses the fence by accident. */
 class RowWritersTest {
 
     private static final Path HOME = Folders.home();
@@ -28,12 +27,27 @@ class RowWritersTest {
             "(?m)^ {4,8}(?!return |throw |else |new )[\\w<>?@.,\\[\\] ]*\\b\\w+>* (\\w+)\\([^;{]*?\\{$");
 
     @Test
-    void every_statement_that_writes_a_refunds_row_is_in_the_documented_list_and_there_is_no_other()
-            throws IOException {
-        assertThat(found(STATEMENT)).isEqualTo(documented("## Who writes a refund's row"));
+    void only_known_methods_write_refund_rows() throws IOException {
+        assertThat(found(STATEMENT))
+                .containsExactlyInAnyOrder(
+                        // Inserts a new refund, under the unique key of caller and operation key.
+                        "Transitions.insert",
+                        // A worker's writes, which the fence guards.
+                        "FenceStatements.claim",
+                        "FenceStatements.takeOver",
+                        "FenceStatements.updateDuringClaim",
+                        "FenceStatements.endClaim",
+                        // Changes the state, but never while a worker has claimed the refund.
+                        "UnclaimedRefund.updateUnlessClaimed",
+                        // These change neither the state nor the claim.
+                        "LockedRefund.updateSchedule",
+                        "LockedRefund.saveWakeUpIfChanged",
+                        "Admissions.markAdmitted",
+                        "LockedPayment.lowerSeenAmounts",
+                        "Jobs.markHandled");
     }
 
-    /** Class and method of each place in all modules' main code. */
+    /** Returns the class and method of each match in the main code of all modules. */
     private static SortedSet<String> found(Pattern what) throws IOException {
         SortedSet<String> places = new TreeSet<>();
         for (Path file : mainCode()) {
@@ -47,8 +61,8 @@ class RowWritersTest {
         return places;
     }
 
-    // Each module's sources by their fixed place: a walk over everything would meet folders that other tests are
-    // deleting.
+    // Walks only each module's source folder, because a walk over the whole project would run into folders that other
+    // tests are deleting.
     private static List<Path> mainCode() throws IOException {
         List<Path> files = new ArrayList<>();
         List<String> modules = Pattern.compile("<module>(.+?)</module>")
@@ -64,7 +78,7 @@ class RowWritersTest {
             }
             try (Stream<Path> all = Files.walk(main)) {
                 all.filter(file -> file.toString().endsWith(".java"))
-                        // The benchmark's other contenders have tables of their own.
+                        // The benchmark's other implementations have their own tables.
                         .filter(file -> !file.getParent().endsWith("benchmark"))
                         .forEach(files::add);
             }
@@ -79,16 +93,5 @@ class RowWritersTest {
             name = method.group(1);
         }
         return name;
-    }
-
-    /** The first column of the table under that heading. */
-    private static SortedSet<String> documented(String heading) throws IOException {
-        List<String> lines = Files.readAllLines(HOME.resolve("docs/reference/sql.md"));
-        return lines.stream()
-                .skip(lines.indexOf(heading) + 1L)
-                .takeWhile(line -> !line.startsWith("#"))
-                .filter(line -> line.startsWith("| `"))
-                .map(line -> line.substring(3, line.indexOf('`', 3)))
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,8 +1,8 @@
 package dev.refundfence.engine.fence;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.model.Contract;
@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Plays scripts against a database, over one connection for each session. For one thread. */
+/** Runs scripts against a database, with one connection for each session. Not thread-safe. */
 final class ScriptRun implements AutoCloseable {
     private static final int SESSIONS = 3;
 
@@ -48,14 +48,14 @@ final class ScriptRun implements AutoCloseable {
      */
     record Difference(Script script, int line, Outcome real) {
 
-        String told() {
+        String describe() {
             Line last = script.lines().get(line);
             return "seed " + script.seed() + ", " + script.conditions() + ", after " + (line + 1) + " lines\n"
                     + script.describe(line + 1) + "the model:    " + last.allowed() + "\nthe database: " + real;
         }
     }
 
-    /** The first difference; null if there is none. */
+    /** Runs the script, and returns the first difference from the model, or null if there is none. */
     @Nullable
     Difference play(Script script) {
         ScriptedRefund refund = new ScriptedRefund(store);
@@ -68,12 +68,12 @@ final class ScriptRun implements AutoCloseable {
             if (line.requests().isEmpty()) {
                 continue;
             }
-            List<String> answers = answers(line, sessions);
-            Outcome real = new Outcome(answers, refund.standing(connections.getLast()));
+            List<String> results = results(line, sessions);
+            Outcome real = new Outcome(results, refund.snapshot(connections.getLast()));
             if (!line.isTime() && !line.allowed().contains(real)) {
-                // The code is stricter than the model here: it rejects a transfer until a lookup has checked the hint.
-                // The model has recorded the transfer, so the rest of the script cannot be compared.
-                boolean transferMustWait = answers.equals(List.of(Obstacle.MAY_BE_PAID.name()))
+                // The code is stricter than the model here: it rejects a manual payout until a lookup has checked the
+                // hint. The model has recorded the payout, so the rest of the script cannot be compared.
+                boolean transferMustWait = results.equals(List.of(Obstacle.MAY_BE_PAID.name()))
                         && line.requests().getFirst().operation() instanceof Operation.Resolve resolving
                         && resolving.resolution() == Resolution.PAID_ANOTHER_WAY
                         && refund.hasHintAgainstFailure(connections.getLast());
@@ -83,17 +83,17 @@ final class ScriptRun implements AutoCloseable {
         return null;
     }
 
-    private static List<String> answers(Line line, List<ScriptedOperation> sessions) {
+    private static List<String> results(Line line, List<ScriptedOperation> sessions) {
         List<Callable<String>> calls = line.requests().stream()
-                .map(ask -> Together.call(() -> answer(ask, sessions)))
+                .map(request -> Concurrently.call(() -> runRequest(request, sessions)))
                 .toList();
-        return calls.size() == 1 ? List.of(answer(line.requests().getFirst(), sessions)) : Together.run(calls);
+        return calls.size() == 1 ? List.of(runRequest(line.requests().getFirst(), sessions)) : Concurrently.run(calls);
     }
 
     /** The model expects no exception, so each one is a difference and is reported with its script. */
-    private static String answer(Request ask, List<ScriptedOperation> sessions) {
+    private static String runRequest(Request request, List<ScriptedOperation> sessions) {
         try {
-            return sessions.get(ask.session()).carryOut(ask.operation());
+            return sessions.get(request.session()).run(request.operation());
         } catch (RuntimeException e) {
             return "threw " + e;
         }
@@ -112,15 +112,15 @@ final class ScriptRun implements AutoCloseable {
             case NO_PROMISE, NO_LOOKUP ->
                 new KeyPromise(replays.key().alphabet(), replays.key().length(), Duration.ZERO, Resend.NO_PROMISE);
         };
-        // In the model a polling interval holds nothing up.
+        // In the model, the polling interval never delays anything.
         TimeLimits usual = replays.timeLimits();
-        TimeLimits patience = new TimeLimits(
+        TimeLimits timeLimits = new TimeLimits(
                 usual.maxInFlight(), List.of(Duration.ofNanos(1_000)), usual.pendingFor(), usual.unknownFor());
         LookupPromise byKey = replays.lookup();
         LookupPromise lookup = !contract.hasLookup()
                 ? new LookupPromise(List.of(), byKey.visibilityDelay(), byKey.notFoundTimes(), byKey.notFoundSpan(), 3)
                 : byKey;
-        return new ProviderContract(key, lookup, patience, replays.httpLimits(), replays.capabilities());
+        return new ProviderContract(key, lookup, timeLimits, replays.httpLimits(), replays.capabilities());
     }
 
     @Override

@@ -11,9 +11,9 @@ import dev.refundfence.provider.ProviderContract;
 import java.time.Duration;
 import java.util.Map;
 
-/** Everything that one process does with the store, over a connection of its own. */
+/** The engine's services for one simulated process, with its own database connection. */
 final class ScriptSession {
-    /** Longer than any script runs: a lease is over when a script says so. */
+    /** Longer than any script runs, so a lease expires only when the script says so. */
     static final Duration LEASE = Duration.ofMinutes(10);
 
     final ProviderContract contract;

@@ -3,8 +3,8 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.fence.ScriptRun.Difference;
 import dev.refundfence.engine.model.CallOutcome;
 import dev.refundfence.engine.model.ClaimKind;
@@ -35,10 +35,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The code does what the model does: random stories of the model are played against the database, and after every operation the answer
- * and the rows are what the model says. A run prints where its seeds begin, and of its differences the one that takes the fewest lines.
- * {@code -Dscripts.seed=N} plays only the story of that seed, in each test; {@code -Dscripts.from=N} plays a run again, and
- * {@code -Dscripts.count=N} plays so many. Only the long run draws new seeds, so that a commit's checks are repeatable.
+ * Checks that the code behaves like the protocol model. Random scripts from the model are run against the database. After every operation,
+ * the result and the rows must match the model. A run prints its first seed, and the shortest script that showed a difference.
+ *
+ * <p>{@code -Dscripts.seed=N} runs only the script with that seed in each test. {@code -Dscripts.from=N} repeats a run, and
+ * {@code -Dscripts.count=N} sets the number of scripts. Only the long run uses new seeds, so the ordinary checks are repeatable.
  */
 @Tag("service")
 @Tag("slow")
@@ -60,26 +61,26 @@ class ScriptTest {
     }
 
     @Test
-    void database_answers_as_the_model_does() {
+    void database_behaves_like_the_model() {
         play(seeds(ORDINARY_SEEDS, 60), Script::of);
     }
 
     @Test
-    void operations_at_the_same_time_come_out_as_in_some_order_of_the_model() {
+    void concurrent_operations_match_some_sequential_order() {
         play(seeds(ORDINARY_SEEDS, 30), Script::concurrent);
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void database_answers_as_the_model_does_with_new_seeds() {
+    void database_behaves_like_the_model_with_new_seeds() {
         play(seeds(System.currentTimeMillis(), 500), Script::of);
         play(seeds(System.currentTimeMillis(), 100), Script::concurrent);
     }
 
-    // Random stories seldom get as far as the next three.
+    // Random scripts rarely reach the next three scenarios.
     @Test
-    void a_pending_refund_that_operators_book_is_a_case() {
+    void confirming_pending_refund_as_paid_opens_a_case() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         var refund = new ScriptedRefund(store);
         play(
@@ -96,11 +97,11 @@ class ScriptTest {
                         .from(CASES)
                         .where(CASES.JOB_ID.eq(refund.id))));
         assertThat(cases).containsExactly("not_paid_after_all");
-        assertThat(refund.standing(store.transactions).books().isCase()).isFalse();
+        assertThat(refund.snapshot(store.transactions).books().isCase()).isFalse();
     }
 
     @Test
-    void a_failure_that_an_operator_has_overruled_can_still_be_returned() {
+    void failed_refund_confirmed_as_paid_can_be_returned() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),
@@ -115,7 +116,7 @@ class ScriptTest {
     }
 
     @Test
-    void a_retry_after_outlasts_a_claim_that_a_proof_brought_forward() {
+    void retry_after_still_applies_after_early_claim() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),
@@ -134,23 +135,23 @@ class ScriptTest {
     private static Snapshot after(List<Operation> operations) {
         ScriptedRefund refund = new ScriptedRefund(store);
         play(refund, operations);
-        return refund.standing(store.transactions);
+        return refund.snapshot(store.transactions);
     }
 
     private static void play(ScriptedRefund refund, List<Operation> operations) {
         var session =
                 new ScriptedOperation(new ScriptSession(store.transactions, StoreFixture.CONTRACT), refund, store);
-        operations.forEach(session::carryOut);
+        operations.forEach(session::run);
     }
 
-    private static void play(long[] seeds, LongFunction<Script> told) {
+    private static void play(long[] seeds, LongFunction<Script> scriptOfSeed) {
         Tally tally = new Tally();
 
-        Together.run(IntStream.range(0, THREADS)
-                .mapToObj(thread -> Together.call(() -> {
+        Concurrently.run(IntStream.range(0, THREADS)
+                .mapToObj(thread -> Concurrently.call(() -> {
                     try (ScriptRun run = new ScriptRun(store)) {
                         for (int place = thread; place < seeds.length; place += THREADS) {
-                            tally.add(run, told.apply(seeds[place]));
+                            tally.add(run, scriptOfSeed.apply(seeds[place]));
                         }
                         return thread;
                     }
@@ -167,7 +168,7 @@ class ScriptTest {
         return ONE == null ? LongStream.range(from, from + count).toArray() : new long[] {ONE};
     }
 
-    /** What a run came to. */
+    /** The totals of a run. */
     private static final class Tally {
         private final long started = System.nanoTime();
         private final AtomicLong operations = new AtomicLong();
@@ -183,12 +184,12 @@ class ScriptTest {
 
         void conclude(long[] seeds) {
             System.out.printf(
-                    "scripts: %,d stories from seed %d, %,d operations in %d s%n",
+                    "scripts: %,d scripts from seed %d, %,d operations in %d s%n",
                     seeds.length, seeds[0], operations.get(), (System.nanoTime() - started) / 1_000_000_000);
             assertThat(differences.stream()
                             .min(Comparator.comparingInt(Difference::line))
-                            .map(Difference::told))
-                    .as("%d stories went otherwise; the shortest of them", differences.size())
+                            .map(Difference::describe))
+                    .as("%d scripts differed from the model; the shortest of them", differences.size())
                     .isEmpty();
         }
     }

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.fence;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.fence.rules.CallResult;
@@ -39,13 +39,13 @@ import java.util.UUID;
 /** Runs the model's operations on the real store, and converts the results to the model's terms. */
 record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
 
-    private static final Response WORDS = new Response("200", null, "{}");
+    private static final Response RESPONSE = new Response("200", null, "{}");
 
-    String carryOut(Operation operation) {
+    String run(Operation operation) {
         return switch (operation) {
             case Operation.Claim claim -> claim(claim);
             case Operation.Begin begin -> begin(begin.holder());
-            case Operation.StoreResult hear -> hear(hear.holder(), hear.outcome());
+            case Operation.StoreResult storeResult -> storeResult(storeResult.holder(), storeResult.outcome());
             case Operation.Write write -> write(write);
             case Operation.Look look -> {
                 refund.versions.put(look.version(), version());
@@ -54,32 +54,36 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             case Operation.Resolve resolving -> resolve(resolving);
             case Operation.Cancel cancel ->
                 session.cancels.cancel(refund.key).getClass().getSimpleName();
-            case Operation.StoreEvent tell -> tell(tell);
+            case Operation.StoreEvent storeEvent -> storeEvent(storeEvent);
             case Operation.Pass pass -> pass(pass.time());
         };
     }
 
     private String claim(Operation.Claim claim) {
-        ClaimResult answer = session.claims.claim(refund.key, refund.claim(claim.claim()), null);
-        return answer.fence() == null
-                ? answer.result().word()
-                : answer.refund().nextAction().word() + " " + answer.fence().attempt();
+        ClaimResult result = session.claims.claim(refund.key, refund.claim(claim.claim()), null);
+        return result.fence() == null
+                ? result.result().word()
+                : result.refund().nextAction().word() + " " + result.fence().attempt();
     }
 
     private String begin(Operation.Holder holder) {
-        BeginCallResult answer = StoreFixture.begin(session.calls, fence(holder), kind(holder));
-        return AnswerWord.of(answer);
+        BeginCallResult result = StoreFixture.begin(session.calls, fence(holder), kind(holder));
+        return ResultCode.of(result);
     }
 
-    private String hear(Operation.Holder holder, CallOutcome answer) {
+    private String storeResult(Operation.Holder holder, CallOutcome result) {
         return session.calls
                 .store(new CallResult(
-                        refund.key, fence(holder), kind(holder), outcome(answer), answer.isEvidence() ? WORDS : null))
+                        refund.key,
+                        fence(holder),
+                        kind(holder),
+                        outcome(result),
+                        result.isEvidence() ? RESPONSE : null))
                 .name();
     }
 
-    private ProviderOutcome outcome(CallOutcome answer) {
-        return switch (answer) {
+    private ProviderOutcome outcome(CallOutcome result) {
+        return switch (result) {
             case SUCCEEDED -> new ProviderOutcome.Succeeded(refundId(false));
             case SUCCEEDED_ANEW -> new ProviderOutcome.Succeeded(refundId(true));
             case FAILED -> new ProviderOutcome.Failed(refundId(false), "account_closed");
@@ -89,11 +93,11 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             case NOT_SENT -> new ProviderOutcome.NotSent("rejected");
             case UNKNOWN -> new ProviderOutcome.Unknown("timeout");
             case THROTTLED -> new ProviderOutcome.NotSent("too_many_requests", Duration.ofHours(1));
-            case NONE -> throw new IllegalArgumentException("nobody hears " + answer);
+            case NONE -> throw new IllegalArgumentException("a call cannot have the outcome " + result);
         };
     }
 
-    /** Applies the model's decision, and records what the real policy read and whether it would have booked. */
+    /** Applies the model's decision, and records which outcome the real policy saw and whether it would have completed the refund. */
     private String write(Operation.Write write) {
         StringBuilder read = new StringBuilder();
         FencedWrites.Policy policy = (locked, contract) -> {
@@ -102,9 +106,9 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
             read.append(reading(locked, FencedWrites.decide(locked, contract) instanceof Decision.Complete));
             return decision(write.decision(), locked);
         };
-        WriteResult answer = ClosingSteps.follow(
+        WriteResult result = ClosingSteps.follow(
                 verdict(write.decision()), verdict -> session.writes.write(fence(write.holder()), verdict, policy));
-        return answer.result().word() + read;
+        return result.result().word() + read;
     }
 
     private static Verdict verdict(WriteDecision decision) {
@@ -116,22 +120,24 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         };
     }
 
-    private String reading(LockedRefund locked, boolean books) {
+    private String reading(LockedRefund locked, boolean completes) {
         ProviderOutcome last = locked.history().outcomeOfNewestClaim();
-        String word =
-                isAnew(last) ? CallOutcome.SUCCEEDED_ANEW.name() : last.word().toUpperCase(Locale.ROOT);
-        return " on " + word + (books ? ", to be booked" : "");
+        String word = isSecondProviderRefund(last)
+                ? CallOutcome.SUCCEEDED_ANEW.name()
+                : last.word().toUpperCase(Locale.ROOT);
+        return " on " + word + (completes ? ", to be booked" : "");
     }
 
-    private boolean isAnew(ProviderOutcome outcome) {
+    private boolean isSecondProviderRefund(ProviderOutcome outcome) {
         return refundId(true).equals(outcome.namedRefundId());
     }
 
     private Decision decision(WriteDecision resolve, LockedRefund locked) {
         Explanation why = Explanation.because("as the script says");
-        boolean anew = locked.history().observations().stream().anyMatch(heard -> isAnew(heard.outcome()));
+        boolean isSecondRefund = locked.history().observations().stream()
+                .anyMatch(observation -> isSecondProviderRefund(observation.outcome()));
         return switch (resolve) {
-            case COMPLETE -> new Decision.Complete(refundId(anew));
+            case COMPLETE -> new Decision.Complete(refundId(isSecondRefund));
             case SEND_NEXT -> new Decision.Reschedule(NextAction.SEND, Duration.ZERO, why);
             case LOOK_UP_NEXT -> new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why);
             case FAIL -> new Decision.Fail("card_gone");
@@ -143,7 +149,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return session.resolutions.reviewState(new Subject.OfRefund(refund.key)).version();
     }
 
-    /** What needs two operators is checked at the proposal and again at the approval. */
+    /** Runs an operator's decision. If it needs a second approval, it is checked both when it is proposed and when it is approved. */
     private String resolve(Operation.Resolve resolving) {
         Resolution resolution = resolving.resolution();
         Proposal.Details details = resolution == Resolution.CONFIRM_SUCCEEDED
@@ -153,35 +159,35 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         Proposal.Justification grounds =
                 new Proposal.Justification("seen", "line " + UUID.randomUUID() + " of the script");
         String seen = resolving.version() == null ? version() : refund.versions.get(resolving.version());
-        ResolutionResult answer = session.resolutions.propose(
+        ResolutionResult result = session.resolutions.propose(
                 new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),
                 Resolutions.DecisionMode.SINGLE);
-        if (answer instanceof ResolutionResult.AwaitingApproval waiting) {
+        if (result instanceof ResolutionResult.AwaitingApproval waiting) {
             String effect = new Reviews(store.transactions)
                     .proposals(List.of(waiting.id()))
                     .getFirst()
                     .effect();
-            answer = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.DecisionMode.SINGLE);
+            result = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.DecisionMode.SINGLE);
         }
-        if (!(answer instanceof ResolutionResult.Rejected rejected)) {
-            return AnswerWord.of(answer);
+        if (!(result instanceof ResolutionResult.Rejected rejected)) {
+            return ResultCode.of(result);
         }
-        // Both refuse to call such a refund unpaid. Only the code knows the case, and so names the outflow as the
-        // reason.
+        // Both the model and the code reject marking such a refund as unpaid. Only the code knows about the open case,
+        // so it gives the recorded payout as the reason.
         boolean isAboutThatCase = rejected.obstacle() == Obstacle.PAYOUT_RECORDED
                 && resolution == Resolution.CONFIRM_NOTHING_MOVED
                 && refund.awaitsSuccess(store.transactions);
         return (isAboutThatCase ? Obstacle.NOT_APPLICABLE : rejected.obstacle()).name();
     }
 
-    private String tell(Operation.StoreEvent tell) {
-        Event event = tell.event();
+    private String storeEvent(Operation.StoreEvent storeEvent) {
+        Event event = storeEvent.event();
         boolean proof = event == Event.SUCCESS_PROOF || event == Event.FAILURE_PROOF;
         ProviderOutcome outcome = outcome(
                 event == Event.SUCCESS_PROOF || event == Event.SUCCESS_HINT
                         ? CallOutcome.SUCCEEDED
                         : CallOutcome.FAILED);
-        InboxResult answer = session.events.store(
+        InboxResult result = session.events.store(
                 new Origin(
                         StoreFixture.LEDGER,
                         StoreFixture.ACCOUNT,
@@ -192,8 +198,8 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                         refund.id + "-" + event,
                         new ProviderEvent.RefundRef(refund.providerKey, null),
                         send -> outcome,
-                        WORDS));
-        refund.told(event, ((InboxResult.Matched) answer).observationId());
+                        RESPONSE));
+        refund.rememberEvent(event, ((InboxResult.Matched) result).observationId());
         return "stored";
     }
 
@@ -227,7 +233,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
         return holder.kind() == ClaimKind.SEND ? NextAction.SEND : NextAction.RECONCILE;
     }
 
-    private String refundId(boolean anew) {
-        return refund.providerRefundId(anew);
+    private String refundId(boolean isSecondRefund) {
+        return refund.providerRefundId(isSecondRefund);
     }
 }

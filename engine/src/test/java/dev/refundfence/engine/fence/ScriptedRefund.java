@@ -40,11 +40,12 @@ import org.jooq.Record;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** The refund of one script: maps the model's numbers to real ids, and its rows to the model's terms. */
+/** The refund of one script. Maps the model's numbers to real IDs, and the refund's rows to the model's terms. */
 final class ScriptedRefund {
     private static final long AMOUNT = 1_500;
 
-    // The model counts a pending refund as paid. The code does too, but keeps a case open if operators have booked it.
+    // The model counts a pending refund as paid. The code does too, but keeps a case open if operators have recorded
+    // the refund as paid.
     private static final Condition AWAITS_SUCCESS = CASES.REASON
             .eq(CaseReason.NOT_PAID_AFTER_ALL)
             .andExists(DSL.selectOne()
@@ -55,7 +56,7 @@ final class ScriptedRefund {
             .from(CASES)
             .where(CASES.JOB_ID.eq(REFUND_JOBS.ID), CASES.OUTFLOW_ID.isNull(), AWAITS_SUCCESS.not()));
 
-    /** The digest that an operator saw at each look. */
+    /** The version of the refund that an operator saw each time they looked at it. */
     final Map<Operation.Version, String> versions = new ConcurrentHashMap<>();
 
     final long id;
@@ -66,7 +67,7 @@ final class ScriptedRefund {
 
     ScriptedRefund(StoreFixture store) {
         ValidRefundRequest request = StoreFixture.request(store.payment(), AMOUNT);
-        id = ((IntakeResult.Accepted) store.acceptances.accept(request))
+        id = ((IntakeResult.Accepted) store.refundIntake.accept(request))
                 .refund()
                 .jobId();
         key = request.key();
@@ -78,20 +79,20 @@ final class ScriptedRefund {
         return claims.computeIfAbsent(number, any -> UUID.randomUUID());
     }
 
-    String providerRefundId(boolean anew) {
-        return (anew ? "second-" : "pr-") + id;
+    String providerRefundId(boolean isSecondRefund) {
+        return (isSecondRefund ? "second-" : "pr-") + id;
     }
 
-    void told(Event event, long observation) {
+    void rememberEvent(Event event, long observation) {
         events.put(observation, event);
     }
 
-    /** Whether operators have booked it while it is pending. The model has no such case. */
+    /** Whether operators have recorded the refund as paid while it is still pending. The model has no such case. */
     boolean awaitsSuccess(Transactions transactions) {
         return transactions.read(sql -> sql.fetchExists(CASES, CASES.JOB_ID.eq(id), AWAITS_SUCCESS));
     }
 
-    /** Whether an unchecked hint says that its failed outflow has succeeded. The model forgets such a hint. */
+    /** Whether an unchecked hint says that the refund's failed outflow has succeeded. The model forgets such a hint. */
     boolean hasHintAgainstFailure(Transactions transactions) {
         return transactions.read(sql -> sql.fetchExists(
                 OUTFLOWS,
@@ -100,12 +101,12 @@ final class ScriptedRefund {
                 OUTFLOWS.HINT.eq(ReportedRefund.Status.SUCCEEDED)));
     }
 
-    Snapshot standing(Transactions transactions) {
-        return transactions.read(this::standing);
+    Snapshot snapshot(Transactions transactions) {
+        return transactions.read(this::snapshot);
     }
 
     /** Runs after every operation, so it uses few queries. */
-    private Snapshot standing(DSLContext sql) {
+    private Snapshot snapshot(DSLContext sql) {
         Record row = sql.select(REFUND_JOBS.fields())
                 .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, DIFFERENCES, DatabaseClock.NOW)
                 .from(REFUND_JOBS)
@@ -186,7 +187,7 @@ final class ScriptedRefund {
                 row.getCalledAt() != null,
                 Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0
                         ? CallOutcome.THROTTLED
-                        : heard(LowerCaseEnum.wordOrNull(outcome)),
+                        : toCallOutcome(LowerCaseEnum.wordOrNull(outcome)),
                 Objects.requireNonNullElse(LowerCaseEnum.wordOrNull(row.getEndedAs()), ""));
     }
 
@@ -205,8 +206,8 @@ final class ScriptedRefund {
         return ClaimKind.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    private static CallOutcome heard(@Nullable String word) {
-        CallOutcome answer = word == null ? CallOutcome.NONE : CallOutcome.valueOf(word.toUpperCase(Locale.ROOT));
-        return answer == CallOutcome.UNKNOWN ? CallOutcome.NONE : answer;
+    private static CallOutcome toCallOutcome(@Nullable String word) {
+        CallOutcome outcome = word == null ? CallOutcome.NONE : CallOutcome.valueOf(word.toUpperCase(Locale.ROOT));
+        return outcome == CallOutcome.UNKNOWN ? CallOutcome.NONE : outcome;
     }
 }

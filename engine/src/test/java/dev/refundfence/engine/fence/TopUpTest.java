@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
@@ -47,11 +47,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A top-up sends each waiting refund once more, and under a new provider key only if nothing can be paid under the old one. */
+/** A top-up sends each waiting refund once more. A refund gets a new idempotency key only if nothing can be paid with the old one. */
 @Tag("service")
 class TopUpTest {
 
-    // As Adyen: the key replays an accepted request, and nothing can be looked up.
+    // Like Adyen, this provider replays accepted requests and has no lookup.
     private static final ProviderContract CONTRACT = StoreFixture.CONTRACT
             .with(new ProviderContract.KeyPromise(
                     ProviderContract.Alphabet.LETTERS_AND_DIGITS,
@@ -77,7 +77,7 @@ class TopUpTest {
     private final LowBalances balances = new LowBalances(store.transactions);
 
     @Test
-    void one_top_up_releases_every_waiting_refund_page_by_page_and_only_once() {
+    void top_up_releases_each_waiting_refund_once() {
         List<Long> jobs = List.of(waiting(NO_MONEY), waiting(NO_MONEY), waiting(failed("pr-1")));
         assertThat(balances.list())
                 .extracting(LowBalance::refunds, LowBalance::missingMinor)
@@ -93,12 +93,12 @@ class TopUpTest {
         call(jobs.getFirst(), SEND, NO_MONEY);
         assertThat(balances.list()).extracting(LowBalance::refunds).containsExactly(1);
         assertThat(balances.releaseToppedUp(2))
-                .as("rejected again after the top-up")
+                .as("declined again after the top-up")
                 .isEmpty();
     }
 
     @Test
-    void the_missing_sum_covers_more_refunds_than_a_gauge_counts() {
+    void missing_total_includes_refunds_beyond_the_count_limit() {
         store.queueCopiesOf(store.accepted(), WaitingRefunds.MAX_PER_GROUP);
         store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
 
@@ -108,7 +108,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_released_refund_queues_like_a_first_send_because_its_failed_send_has_paid_nothing() {
+    void released_refund_queues_like_a_first_send() {
         long job = waiting(failed("pr-1"));
 
         release();
@@ -117,7 +117,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_queued_refund_is_looked_up_after_the_top_up_and_waits_until_the_provider_says_otherwise() {
+    void top_up_triggers_lookup_of_queued_refund() {
         long job = waiting(new Pending("pr-1", "queued", true));
         topUp();
 
@@ -126,13 +126,13 @@ class TopUpTest {
         assertThat(balances.releaseToppedUp(10)).isEmpty();
         assertThat(balances.list()).hasSize(1);
 
-        store.rows.goesBy(job, "1 MINUTE");
+        store.rows.advanceTime(job, "1 MINUTE");
         call(job, RECONCILE, new Pending("pr-1", "processing"));
         assertThat(balances.list()).isEmpty();
     }
 
     @Test
-    void a_refund_that_an_operator_proposes_to_end_is_not_released() {
+    void refund_with_waiting_proposal_is_not_released() {
         long job = waiting(failed("pr-1"));
         assertThat(store.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
@@ -145,16 +145,16 @@ class TopUpTest {
     }
 
     @Test
-    void the_earlier_failure_says_nothing_about_a_lost_response_under_the_new_key() {
+    void old_keys_failure_does_not_decide_new_send() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         release();
 
         call(job, SEND, new Unknown("timeout"));
         String second = key(job);
-        store.evidenceArrived(job, failed("pr-1"), true);
+        store.storeWebhook(job, failed("pr-1"), true);
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
-        store.rows.goesBy(job, "1 MINUTE");
+        store.rows.advanceTime(job, "1 MINUTE");
         call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
 
         assertThat(second).isNotEqualTo(first).hasSameSizeAs(first).isEqualTo(key(job));
@@ -163,7 +163,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_stalled_send_and_a_repeated_webhook_of_the_old_key_do_not_use_up_the_new_key() {
+    void late_reports_for_old_key_keep_new_key() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -172,14 +172,14 @@ class TopUpTest {
         call(job, SEND, new Unknown("timeout"));
         String second = key(job);
 
-        store.answered(stalled, SEND, new Pending("pr-1", "received"));
+        store.storeResponse(stalled, SEND, new Pending("pr-1", "received"));
         String payment = "debit-" + store.rows.job(job).getPaymentId();
         var rejected = new ParsedRefund(
                 "pr-1", first, payment, AMOUNT, ReportedRefund.Status.FAILED, "low", INSUFFICIENT_BALANCE);
         new EvidenceInbox(store.transactions).store(WEBHOOKS, rejected.toEvent("again", "{}"));
-        store.rows.goesBy(job, "2 HOUR");
+        store.rows.advanceTime(job, "2 HOUR");
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
-        store.rows.goesBy(job, "1 MINUTE");
+        store.rows.advanceTime(job, "1 MINUTE");
         call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
 
         assertThat(key(job)).isEqualTo(second).isNotEqualTo(first);
@@ -187,7 +187,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_settlement_line_of_the_earlier_failure_does_not_doubt_what_the_new_key_has_paid() {
+    void old_keys_settlement_line_does_not_affect_new_payout() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         release();
@@ -199,11 +199,11 @@ class TopUpTest {
 
         Outflow paid = store.transactions.read(
                 sql -> Outflows.toOutflow(Outflows.findRefund(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, "pr-2")));
-        assertThat(paid.mayHaveComeBack()).isFalse();
+        assertThat(paid.mayHaveBeenReturned()).isFalse();
     }
 
     @Test
-    void a_rejected_key_is_kept_until_the_provider_replays_its_rejection() {
+    void key_is_renewed_only_after_replayed_decline() {
         long job = waiting(NO_MONEY);
         String first = key(job);
         release();
@@ -211,20 +211,20 @@ class TopUpTest {
         call(job, SEND, REPLAYED);
         assertThat(key(job)).isEqualTo(first);
 
-        store.rows.goesBy(job, "1 MINUTE");
+        store.rows.advanceTime(job, "1 MINUTE");
         store.claimed(job);
         assertThat(key(job)).isNotEqualTo(first);
     }
 
     @Test
-    void a_replayed_rejection_answers_an_earlier_send_whose_own_result_comes_late() {
+    void replayed_decline_marks_earlier_send_as_declined() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
 
         call(job, SEND, REPLAYED);
-        store.answered(stalled, SEND, new Unknown("timeout"));
-        store.rows.goesBy(job, "1 MINUTE");
+        store.storeResponse(stalled, SEND, new Unknown("timeout"));
+        store.rows.advanceTime(job, "1 MINUTE");
         store.claimed(job);
 
         assertThat(store.rows.attempt(stalled).getOutcome()).isEqualTo(OutcomeKind.DECLINED);
@@ -232,14 +232,14 @@ class TopUpTest {
     }
 
     @Test
-    void a_replayed_rejection_renews_no_key_while_a_later_send_is_unanswered() {
+    void key_is_kept_while_later_send_has_no_response() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
         call(job, SEND, new Unknown("timeout"));
-        store.answered(stalled, SEND, REPLAYED);
-        store.rows.goesBy(job, "2 HOUR");
-        store.toReview(store.claimed(job));
+        store.storeResponse(stalled, SEND, REPLAYED);
+        store.rows.advanceTime(job, "2 HOUR");
+        store.moveToReview(store.claimed(job));
 
         assertThat(store.decide(store.proposal(job, Resolution.SEND_AGAIN, Details.NONE)))
                 .isInstanceOf(ResolutionResult.Applied.class);
@@ -249,7 +249,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_replayed_rejection_answers_no_send_under_an_earlier_key() {
+    void replayed_decline_ignores_sends_with_earlier_key() {
         long job = store.accepted();
         Fence stalled = stalledSend(job);
         call(job, SEND, failed("pr-1"));
@@ -261,10 +261,10 @@ class TopUpTest {
     }
 
     @Test
-    void no_key_is_renewed_while_another_refund_is_reported_under_it() {
+    void key_is_kept_while_webhook_reports_a_payout() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-2"), false);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-2"), false);
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         release();
 
@@ -275,13 +275,13 @@ class TopUpTest {
 
     @ParameterizedTest
     @CsvSource({"1500, true", "1500, false", "1000, true"})
-    void top_up_does_not_send_a_refund_that_support_has_replaced(long replacedMinor, boolean wasDeclined) {
+    void top_up_does_not_duplicate_a_dashboard_refund(long replacedMinor, boolean wasDeclined) {
         long job = waiting(wasDeclined ? NO_MONEY : failed("pr-1"));
         Reports.dashboardRefund(store, store.rows.job(job).getPaymentId(), replacedMinor);
         release();
 
         Fence sender = store.claimed(job);
-        assertThat(begin(sender, SEND)).satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
+        assertThat(begin(sender, SEND)).satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
         writes.write(sender);
 
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
@@ -289,10 +289,10 @@ class TopUpTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_refund_that_is_reported_as_both_rejected_and_paid_is_not_sent_again(boolean rejectionFirst) {
+    void refund_reported_as_declined_and_paid_is_not_resent(boolean rejectionFirst) {
         long job = waiting(new Pending("pr-1", "received"));
         List<ProviderOutcome> events = List.of(failed("pr-1"), new ProviderOutcome.Succeeded("pr-1"));
-        (rejectionFirst ? events : events.reversed()).forEach(event -> store.evidenceArrived(job, event, true));
+        (rejectionFirst ? events : events.reversed()).forEach(event -> store.storeWebhook(job, event, true));
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         release();
 
@@ -303,7 +303,7 @@ class TopUpTest {
     }
 
     @Test
-    void a_lookup_does_not_turn_a_newer_rejection_back_into_a_low_balance() {
+    void lookup_keeps_the_latest_decline_reason() {
         long job = waiting(NO_MONEY);
         release();
         call(job, SEND, new Declined("not_allowed", DECLINE_UNCLEAR, false));
@@ -325,20 +325,20 @@ class TopUpTest {
         return job;
     }
 
-    /** Begins a send that stores no result, and leaves the refund due for a resend. */
+    /** Starts a send that stores no result, and leaves the refund due for a resend. */
     private Fence stalledSend(long job) {
         Fence stalled = store.claimed(job);
         begin(stalled, SEND);
-        store.rows.leaseIsOver(job);
+        store.rows.expireLease(job);
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
-        store.rows.goesBy(job, "1 MINUTE");
+        store.rows.advanceTime(job, "1 MINUTE");
         return stalled;
     }
 
     private void call(long job, NextAction kind, ProviderOutcome outcome) {
         Fence fence = store.claimed(job);
         if (begin(fence, kind) instanceof BeginCallResult.Begun) {
-            store.answered(fence, kind, outcome);
+            store.storeResponse(fence, kind, outcome);
         }
         writes.write(fence);
     }

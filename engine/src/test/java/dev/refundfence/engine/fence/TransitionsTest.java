@@ -41,9 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Takes every row of the transition table on a real server. The switch has no default, so a new row needs a case here.
- */
+/** Performs every transition of the state machine on a real database. The switch has no default, so a new cause needs a case here. */
 @Tag("service")
 class TransitionsTest {
     static StoreFixture store;
@@ -64,7 +62,7 @@ class TransitionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void every_row_of_the_table_is_taken_and_leaves_exactly_one_record(RefundTransitions.Row row) {
+    void every_transition_writes_exactly_one_history_row(RefundTransitions.Row row) {
         long job = take(row);
         assertThat(store.rows.job(job).getState()).isEqualTo(row.to());
         assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
@@ -84,19 +82,19 @@ class TransitionsTest {
                 });
     }
 
-    /** Makes a refund take this transition as its last step. Returns its id. */
+    /** Creates a refund whose last step is this transition. Returns its ID. */
     private static long take(RefundTransitions.Row row) {
         return switch (row.cause()) {
             case ACCEPTED -> store.accepted();
             case REJECTED -> rejected();
             case DECLARED -> declared();
-            case CLAIMED -> store.held().jobId();
-            case TAKEN_OVER -> store.takenOver(store.held()).jobId();
-            case COMPLETED -> completed(store.sending());
-            case RESCHEDULED -> rescheduled(store.sending());
+            case CLAIMED -> store.newClaim().jobId();
+            case TAKEN_OVER -> store.takeOver(store.newClaim()).jobId();
+            case COMPLETED -> completed(store.newStartedSend());
+            case RESCHEDULED -> rescheduled(store.newStartedSend());
             case FAILED -> failed(store.rejected());
             case DISPUTE_LOST -> chargedBack(store.accepted());
-            case REVIEW -> reviewed(store.sending());
+            case REVIEW -> reviewed(store.newStartedSend());
             case CANCELLED -> row.from() == null ? cancelledBeforeRequest() : cancelled(in(row.from()));
             case DATA_LOSS -> afterDataLoss(store.accepted());
             case REOPENED -> store.reopened(store.inReview().jobId());
@@ -106,9 +104,9 @@ class TransitionsTest {
                         LowerCaseEnum.parse(Resolution.class, row.cause().word()),
                         Details.NONE);
             case BOTH_OWED -> bothOwed();
-            case CONFIRM_SUCCEEDED -> booked(row.from());
+            case CONFIRM_SUCCEEDED -> confirmedAsPaid(row.from());
             case CONFIRM_NOTHING_MOVED ->
-                decided(withoutItsMoney(row.from()), Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
+                decided(withoutValidPayout(row.from()), Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
             case MANUAL_PAYOUT -> paidAnotherWay(row.from());
             case ALREADY_PAID -> alreadyPaid(in(row.from()));
             case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
@@ -141,10 +139,10 @@ class TransitionsTest {
         return job;
     }
 
-    /** A refund in that state, none of whose sends is in doubt. */
+    /** Creates a refund in this state, with no send that could still arrive. */
     private static long in(RefundState state) {
         long job = switch (state) {
-            case MANUAL_REVIEW -> reviewed(store.held());
+            case MANUAL_REVIEW -> reviewed(store.newClaim());
             case SUCCEEDED -> store.closedAsSucceeded().jobId();
             case FAILED -> store.closedAsFailed().jobId();
             case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
@@ -153,15 +151,15 @@ class TransitionsTest {
             case READY -> store.accepted();
             case RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
         };
-        store.rows.sendsWereBegun(job, "2 HOUR");
+        store.rows.backdateSends(job, "2 HOUR");
         return job;
     }
 
-    private static long booked(RefundState from) {
+    private static long confirmedAsPaid(RefundState from) {
         long job = in(from);
         String id = "another-" + job;
         if (from.isClosed()) {
-            store.evidenceArrived(job, new ProviderOutcome.Succeeded(id), true);
+            store.storeWebhook(job, new ProviderOutcome.Succeeded(id), true);
         }
         if (from == RefundState.SUCCEEDED) {
             store.returned(job);
@@ -169,18 +167,18 @@ class TransitionsTest {
         return decided(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null));
     }
 
-    /** A refund in review, or a closed one whose caller heard of a payment that does not count for it. */
-    private static long withoutItsMoney(RefundState state) {
+    /** Creates a refund in review, or a finished refund that was reported as paid but has no valid payout. */
+    private static long withoutValidPayout(RefundState state) {
         if (state == RefundState.SUCCEEDED) {
-            // Operators book an id that turns out to be a refund of another payment.
-            long job = booked(RefundState.MANUAL_REVIEW);
+            // Operators confirm a provider refund ID that turns out to belong to another payment.
+            long job = confirmedAsPaid(RefundState.MANUAL_REVIEW);
             prove(job, "another-" + job, store.payment(), Status.SUCCEEDED);
             return job;
         }
         return in(state);
     }
 
-    /** Operators have answered "already paid" because of a dashboard refund, which has since failed. */
+    /** Creates a refund that operators marked as "already paid" because of a dashboard refund, which has since failed. */
     private static long notPaidAfterAll() {
         long job = in(RefundState.MANUAL_REVIEW);
         String payment = store.rows.job(job).getPaymentId();
@@ -201,7 +199,7 @@ class TransitionsTest {
     private static long cancelledBeforeRequest() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         store.cancels.cancel(request.key());
-        store.acceptances.accept(request);
+        store.refundIntake.accept(request);
         return store.rows.jobId(request.key());
     }
 
@@ -209,22 +207,23 @@ class TransitionsTest {
         if (from != RefundState.SUCCEEDED) {
             return decided(in(from), Resolution.PAID_ANOTHER_WAY, Details.NONE);
         }
-        // A transfer is offered, the provider pays after all, and then that money comes back.
+        // An operator proposes a manual payout, the provider pays after all, and then the provider's refund is
+        // returned.
         long job = store.inReview().jobId();
         store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
-        store.toReview(store.claimed(job));
+        store.moveToReview(store.claimed(job));
         store.resolutions.propose(
                 store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         store.writes.write(store.claimed(job));
         var payment =
                 new Subject.OfPayment(StoreFixture.SHOP, store.rows.job(job).getPaymentId());
-        ReviewState standing = store.resolutions.reviewState(payment);
+        ReviewState reviewState = store.resolutions.reviewState(payment);
         store.decide(new Proposal(
                 payment,
-                standing.version(),
+                reviewState.version(),
                 Resolution.CONFIRM_OUTFLOW,
-                ProposalDetails.ofOutflow(standing.outflows().getFirst().id()),
+                ProposalDetails.ofOutflow(reviewState.outflows().getFirst().id()),
                 new Proposal.Justification("the bank statement", "seen there"),
                 "ann"));
         return decided(store.returned(job), Resolution.PAID_ANOTHER_WAY, Details.NONE);
@@ -260,7 +259,7 @@ class TransitionsTest {
 
     private static long rejected() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
-        store.acceptances.accept(request);
+        store.refundIntake.accept(request);
         return store.rows.jobId(request.key());
     }
 

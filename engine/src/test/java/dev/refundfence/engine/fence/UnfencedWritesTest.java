@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The writes that take no fence cannot get around it, even if the code that calls them has a bug. */
+/** Writes that need no fence cannot bypass it, even if the code that calls them has a bug. */
 @Tag("service")
 class UnfencedWritesTest {
     static StoreFixture store;
@@ -32,36 +32,36 @@ class UnfencedWritesTest {
     }
 
     @Test
-    void refund_with_a_claim_is_not_cancelled_whatever_its_state() {
-        long id = store.held().jobId();
+    void claimed_refund_cannot_be_cancelled_in_any_state() {
+        long id = store.newClaim().jobId();
         store.rows.execute("UPDATE refund_jobs SET state = 'ready' WHERE id = " + id);
 
-        assertRejected(id, UnfencedWritesTest::cancel).hasMessageContaining("changed under its lock");
+        assertRejected(id, UnfencedWritesTest::cancel).hasMessageContaining("changed while it was locked");
     }
 
     @Test
-    void refund_that_has_moved_since_it_was_loaded_is_not_moved_again() {
+    void stale_copy_cannot_change_refund_state() {
         assertRejected(store.accepted(), stale -> {
                     cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
                     cancel(stale);
                 })
-                .hasMessageContaining("changed under its lock");
+                .hasMessageContaining("changed while it was locked");
     }
 
     @Test
-    void refund_that_has_moved_since_it_was_loaded_gets_no_wake_up() {
+    void stale_copy_cannot_schedule_a_wake_up() {
         assertRejected(store.accepted(), stale -> {
                     cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
                     stale.row.setWakeAt(stale.now().plusSeconds(60));
                     stale.saveWakeUpIfChanged();
                 })
-                .hasMessageContaining("changed under its lock");
+                .hasMessageContaining("changed while it was locked");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"state", "attempt", "claim_id", "lease_until"})
-    void change_of_the_schedule_cannot_write_a_column_of_the_fence(String column) {
-        assertRejected(store.held().jobId(), refund -> {
+    void schedule_update_cannot_change_fence_columns(String column) {
+        assertRejected(store.newClaim().jobId(), refund -> {
                     refund.row.touched(column, true);
                     refund.saveSchedule();
                 })
@@ -70,7 +70,7 @@ class UnfencedWritesTest {
 
     @Test
     void copy_of_the_row_cannot_store_itself() {
-        assertRejected(store.held().jobId(), refund -> {
+        assertRejected(store.newClaim().jobId(), refund -> {
                     var copy = refund.row();
                     copy.setAttempt(9L);
                     copy.update();

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The dispatcher acts at {@code due_at}. That is after the workflow's own timer, unless the workflow does not know the due time. */
+/**
+ * The dispatcher acts at {@code due_at}. That is three seconds after the workflow's own timer (its head start), unless the workflow does
+ * not know when the refund is due.
+ */
 @Tag("service")
 class WorkflowTimerTest {
     private static final Duration AN_HOUR = Duration.ofHours(1);
@@ -26,25 +29,25 @@ class WorkflowTimerTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @Test
-    void timer_fires_before_the_dispatcher_acts() {
+    void workflow_timer_fires_before_dispatcher_acts() {
         RefundJobsRecord row = store.rows.job(rescheduledBy(AN_HOUR).jobId());
 
         assertThat(row.getDueAt()).isEqualTo(row.getNextRunAt().plus(WORKFLOW_HEAD_START));
     }
 
     @Test
-    void no_head_start_without_a_wait() {
+    void dispatcher_does_not_wait_if_refund_is_due_immediately() {
         RefundJobsRecord row = store.rows.job(rescheduledBy(Duration.ZERO).jobId());
 
         assertThat(row.getDueAt()).isEqualTo(row.getNextRunAt());
     }
 
     @Test
-    void early_claim_keeps_the_head_start() {
+    void early_claim_does_not_change_due_time() {
         long job = rescheduledBy(AN_HOUR).jobId();
         Instant dueAt = store.rows.job(job).getDueAt();
 
-        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.NOT_DUE);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Status.NOT_DUE);
 
         assertThat(store.rows.job(job).getDueAt()).isEqualTo(dueAt);
     }
@@ -53,7 +56,7 @@ class WorkflowTimerTest {
     void webhook_does_not_wait_for_the_timer() {
         Fence fence = rescheduledBy(AN_HOUR);
 
-        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), true);
+        store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), true);
 
         assertThat(store.rows.dueLane(fence.jobId())).isNotNull();
     }
@@ -70,17 +73,17 @@ class WorkflowTimerTest {
     }
 
     @Test
-    void workflow_that_accepts_a_refund_gets_a_head_start() {
+    void dispatcher_waits_for_workflow_that_accepted_the_refund() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
 
-        store.acceptances.withoutWorkflowStart().accept(request);
+        store.refundIntake.withoutWorkflowStart().accept(request);
 
         RefundJobsRecord row = store.rows.job(store.rows.jobId(request.key()));
         assertThat(row.getDueAt()).isEqualTo(row.getCreatedAt().plus(WORKFLOW_HEAD_START));
     }
 
     private Fence rescheduledBy(Duration wait) {
-        Fence fence = store.sending();
+        Fence fence = store.newStartedSend();
         store.write(fence, new Decision.Reschedule(NextAction.RECONCILE, wait, Decision.Explanation.because("later")));
         return fence;
     }

@@ -8,7 +8,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
-import dev.refundfence.engine.inbox.WebhookInbox.Reading;
+import dev.refundfence.engine.inbox.WebhookInbox.ParsedWebhook;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.Reviews;
@@ -80,15 +80,16 @@ class DisputesAndOrphansTest {
     }
 
     @Test
-    void orphan_leaves_the_list_and_the_count_when_its_refund_is_dismissed_or_fails() {
-        long byHand = orphan("re_hand", "pending");
+    void unmatched_event_is_unlisted_when_dismissed_or_failed() {
+        long dismissed = orphan("re_hand", "pending");
         long unreadable = orphan(null, "unreadable_event");
         long open = orphan("re_open", "succeeded");
         orphan("re_void", "pending");
 
-        assertThat(reviews.dismissOrphans(List.of(byHand, unreadable, Long.MAX_VALUE), "ann", "ticket 7"))
+        assertThat(reviews.dismissOrphans(List.of(dismissed, unreadable, Long.MAX_VALUE), "ann", "ticket 7"))
                 .isEqualTo(2);
-        assertThat(reviews.dismissOrphans(List.of(byHand), "ann", "ticket 7")).isZero();
+        assertThat(reviews.dismissOrphans(List.of(dismissed), "ann", "ticket 7"))
+                .isZero();
         orphan("re_hand", "succeeded");
         orphan("re_void", "failed");
 
@@ -103,7 +104,7 @@ class DisputesAndOrphansTest {
         "own, own, true, ''",
         "own, forged, false, unknown_payment"
     })
-    void event_goes_to_another_provider_only_if_it_is_authentic_there(
+    void event_reaches_second_account_only_with_valid_signature(
             String atFirst, String atSecond, boolean disputed, String listedAs) {
         String id = UUID.randomUUID().toString();
         Origin second = Reports.webhooks("second", "uk", false);
@@ -113,8 +114,8 @@ class DisputesAndOrphansTest {
 
         new WebhookInbox(store.transactions)
                 .store(
-                        new Reading(LEDGER, atFirst.equals("own") ? event : event.ofOtherAccount("uk")),
-                        List.of(new Reading(
+                        new ParsedWebhook(LEDGER, atFirst.equals("own") ? event : event.ofOtherAccount("uk")),
+                        List.of(new ParsedWebhook(
                                 second, atSecond.equals("own") ? event : new WebhookMessage.Forged("wrong key"))));
 
         List<Orphan> listed = reviews.recentOrphans(10).stream()
@@ -130,12 +131,12 @@ class DisputesAndOrphansTest {
 
     @ParameterizedTest
     @CsvSource({"false", "true"})
-    void dismissed_orphan_does_not_hide_a_later_chargeback(boolean isOfOtherAccount) {
+    void dismissed_event_does_not_hide_later_chargeback(boolean isOfOtherAccount) {
         String payment = UUID.randomUUID().toString();
         for (Dispute.Status status : List.of(Dispute.Status.OPEN, Dispute.Status.LOST)) {
             var event = new WebhookMessage.Disputed(new Dispute(payment, List.of(payment), status, null, null));
             new WebhookInbox(store.transactions)
-                    .store(new Reading(LEDGER, isOfOtherAccount ? event.ofOtherAccount("uk") : event), List.of());
+                    .store(new ParsedWebhook(LEDGER, isOfOtherAccount ? event.ofOtherAccount("uk") : event), List.of());
 
             List<Long> listed = reviews.recentOrphans(10).stream()
                     .filter(orphan -> payment.equals(orphan.providerRefundId()))

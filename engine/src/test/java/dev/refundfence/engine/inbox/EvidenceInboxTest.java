@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class EvidenceInboxTest {
 
-    private static final Origin HINTING = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
-    private static final Origin PROVING = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
+    private static final Origin UNTRUSTED_WEBHOOKS = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    private static final Origin TRUSTED_WEBHOOKS = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
 
     static StoreFixture store;
 
@@ -57,57 +57,57 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_about_our_key_is_an_unread_hint_about_that_refund() {
-        Fence fence = store.sending();
-        InboxResult.Matched stored = stored(HINTING, succeeded("event-" + fence.jobId(), fence));
+    void webhook_with_our_idempotency_key_is_stored_as_unverified() {
+        Fence fence = store.newStartedSend();
+        InboxResult.Matched stored = storeMatched(UNTRUSTED_WEBHOOKS, succeeded("event-" + fence.jobId(), fence));
         assertThat(stored.refund().key()).isEqualTo(store.rows.key(fence.jobId()));
         assertThat(store.rows.dueLane(fence.jobId()))
-                .as("its holder will read it")
+                .as("the worker that holds the claim will read the webhook")
                 .isNull();
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
-        Observation told = evidence(fence).observations().getFirst();
-        assertThat(told.kind()).isEqualTo(ReportSource.EVENT);
-        assertThat(told.outcome()).isEqualTo(StoreFixture.succeeded(fence));
-        assertThat(told.isProof()).isFalse();
+        Observation observation = evidence(fence).observations().getFirst();
+        assertThat(observation.kind()).isEqualTo(ReportSource.EVENT);
+        assertThat(observation.outcome()).isEqualTo(StoreFixture.succeeded(fence));
+        assertThat(observation.isProof()).isFalse();
     }
 
     @Test
-    void event_that_is_proof_by_contract_is_stored_as_proof() {
-        Fence fence = store.sending();
-        stored(PROVING, succeeded("proof-" + fence.jobId(), fence));
+    void trusted_webhook_is_stored_as_proof() {
+        Fence fence = store.newStartedSend();
+        storeMatched(TRUSTED_WEBHOOKS, succeeded("proof-" + fence.jobId(), fence));
         assertThat(evidence(fence).observations().getFirst().isProof()).isTrue();
     }
 
     @Test
-    void event_is_read_against_what_was_requested() {
-        Fence fence = store.sending();
-        SendRequest[] asked = new SendRequest[1];
-        stored(HINTING, event("order-" + fence.jobId(), key(fence), send -> {
-            asked[0] = send;
+    void webhook_is_compared_with_original_request() {
+        Fence fence = store.newStartedSend();
+        SendRequest[] compared = new SendRequest[1];
+        storeMatched(UNTRUSTED_WEBHOOKS, event("order-" + fence.jobId(), key(fence), send -> {
+            compared[0] = send;
             return new Mismatch("amount_minor 7");
         }));
-        assertThat(asked[0].amount().minor()).isEqualTo(1_500);
-        assertThat(asked[0].providerPaymentId()).startsWith("debit-pay-");
+        assertThat(compared[0].amount().minor()).isEqualTo(1_500);
+        assertThat(compared[0].providerPaymentId()).startsWith("debit-pay-");
         assertThat(evidence(fence).observations().getFirst().outcome()).isEqualTo(new Mismatch("amount_minor 7"));
     }
 
     @Test
-    void same_event_again_is_seen_before_and_nothing_is_done() {
-        Fence fence = store.sending();
+    void duplicate_webhook_is_ignored() {
+        Fence fence = store.newStartedSend();
         ProviderEvent event = succeeded("twice-" + fence.jobId(), fence);
-        stored(HINTING, event);
-        assertThat(events().store(HINTING, event)).isEqualTo(new InboxResult.Duplicate());
+        storeMatched(UNTRUSTED_WEBHOOKS, event);
+        assertThat(events().store(UNTRUSTED_WEBHOOKS, event)).isEqualTo(new InboxResult.Duplicate());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(1);
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
     }
 
     @Test
-    void same_event_many_times_at_once_is_stored_once() {
-        Fence fence = store.sending();
+    void concurrent_duplicate_webhooks_are_stored_once() {
+        Fence fence = store.newStartedSend();
         ProviderEvent event = succeeded("storm-" + fence.jobId(), fence);
         List<CompletableFuture<InboxResult>> all = IntStream.range(0, 8)
-                .mapToObj(i ->
-                        CompletableFuture.supplyAsync(() -> events().store(HINTING, event), Thread::startVirtualThread))
+                .mapToObj(i -> CompletableFuture.supplyAsync(
+                        () -> events().store(UNTRUSTED_WEBHOOKS, event), Thread::startVirtualThread))
                 .toList();
         assertThat(all.stream().map(CompletableFuture::join).filter(InboxResult.Matched.class::isInstance))
                 .hasSize(1);
@@ -115,35 +115,35 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void hint_of_a_success_keeps_a_rejection_from_closing_the_refund_without_a_lookup() {
-        Fence fence = store.sending();
-        stored(HINTING, succeeded("early-" + fence.jobId(), fence));
-        store.answered(fence, NextAction.SEND, new Declined("card_gone"));
+    void decline_after_success_webhook_triggers_lookup() {
+        Fence fence = store.newStartedSend();
+        storeMatched(UNTRUSTED_WEBHOOKS, succeeded("early-" + fence.jobId(), fence));
+        store.storeResponse(fence, NextAction.SEND, new Declined("card_gone"));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.state()).isEqualTo(RefundState.READY);
         assertThat(refund.nextAction()).isEqualTo(NextAction.RECONCILE);
     }
 
     @Test
-    void hint_queues_a_refund_in_review_for_a_lookup_and_a_proof_spares_the_call() {
-        Fence fence = store.sending();
-        store.toReview(fence);
+    void refund_in_review_is_looked_up_unless_webhook_is_trusted() {
+        Fence fence = store.newStartedSend();
+        store.moveToReview(fence);
 
-        stored(HINTING, succeeded("first-" + fence.jobId(), fence));
+        storeMatched(UNTRUSTED_WEBHOOKS, succeeded("first-" + fence.jobId(), fence));
         assertThat(store.rows.dueLane(fence.jobId())).isEqualTo(Lane.LOOKUP);
 
-        stored(PROVING, succeeded("second-" + fence.jobId(), fence));
+        storeMatched(TRUSTED_WEBHOOKS, succeeded("second-" + fence.jobId(), fence));
         assertThat(store.rows.dueLane(fence.jobId())).isEqualTo(Lane.NO_CALL);
     }
 
     @Test
-    void event_about_a_closed_refund_is_kept_and_moves_nothing() {
+    void failure_webhook_for_succeeded_refund_only_schedules_lookup() {
         ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = event(
                 "late-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
                 send -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
-        stored(HINTING, event);
+        storeMatched(UNTRUSTED_WEBHOOKS, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
         assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.observations(closed.jobId())).containsExactly("event null failed");
@@ -151,36 +151,37 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_that_names_only_the_providers_id_is_matched_by_it() {
+    void webhook_is_matched_by_provider_refund_id() {
         ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = new ProviderEvent(
                 "id-" + closed.jobId(),
                 new RefundRef(null, "pr-" + closed.jobId()),
                 send -> new Succeeded("pr-" + closed.jobId()),
                 new Response("OK", null, "{}"));
-        stored(HINTING, event);
+        storeMatched(UNTRUSTED_WEBHOOKS, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
     }
 
     @Test
-    void event_that_agrees_with_how_its_refund_is_closed_is_kept_and_not_marked_unread() {
+    void webhook_confirming_finished_refund_needs_no_action() {
         ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = event(
                 "same-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
                 send -> new Succeeded("pr-" + closed.jobId()));
-        stored(HINTING, event);
+        storeMatched(UNTRUSTED_WEBHOOKS, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
         assertThat(store.rows.count(UNREAD_EVIDENCE, closed.jobId())).isZero();
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, closed.jobId())).isPositive();
     }
 
     @Test
-    void event_about_an_unknown_refund_is_kept_unmatched_and_is_never_proof() {
+    void webhook_for_unknown_refund_is_stored_as_unmatched() {
         String key = "k".repeat(128);
-        ProviderEvent event = event(
-                "stranger-" + UUID.randomUUID(), key, send -> new Succeeded("never asked, for there is no order"));
-        ProviderObservationsRecord row = row(unmatched(PROVING, event).observationId());
+        ProviderEvent event =
+                event("stranger-" + UUID.randomUUID(), key, send -> new Succeeded("unused, because no refund matches"));
+        ProviderObservationsRecord row =
+                row(storeUnmatched(TRUSTED_WEBHOOKS, event).observationId());
         assertThat(row.getJobId()).isNull();
         assertThat(row.getIsProof()).isFalse();
         assertThat(row.getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
@@ -189,28 +190,29 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_of_another_account_is_not_about_our_refund() {
-        Fence fence = store.sending();
+    void webhook_from_another_account_is_not_matched() {
+        Fence fence = store.newStartedSend();
         Origin other = Reports.webhooks(StoreFixture.LEDGER, "another", true);
-        unmatched(other, succeeded("other-" + fence.jobId(), fence));
+        storeUnmatched(other, succeeded("other-" + fence.jobId(), fence));
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isZero();
     }
 
     @Test
-    void ids_of_any_length_distinguish_events() {
-        Fence fence = store.sending();
+    void very_long_event_ids_are_deduplicated_correctly() {
+        Fence fence = store.newStartedSend();
         String longId = "x".repeat(5_000) + fence.jobId();
-        stored(HINTING, succeeded(longId + "a", fence));
-        stored(HINTING, succeeded(longId + "b", fence));
-        assertThat(events().store(HINTING, succeeded(longId + "a", fence))).isEqualTo(new InboxResult.Duplicate());
+        storeMatched(UNTRUSTED_WEBHOOKS, succeeded(longId + "a", fence));
+        storeMatched(UNTRUSTED_WEBHOOKS, succeeded(longId + "b", fence));
+        assertThat(events().store(UNTRUSTED_WEBHOOKS, succeeded(longId + "a", fence)))
+                .isEqualTo(new InboxResult.Duplicate());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(2);
     }
 
     @Test
-    void holder_of_the_next_lookup_decides_on_the_event_too() {
-        Fence lost = store.sending();
-        stored(HINTING, succeeded("overtaken-" + lost.jobId(), lost));
-        Fence successor = store.takenOver(lost);
+    void next_worker_sees_webhook_stored_before_takeover() {
+        Fence lost = store.newStartedSend();
+        storeMatched(UNTRUSTED_WEBHOOKS, succeeded("overtaken-" + lost.jobId(), lost));
+        Fence successor = store.takeOver(lost);
         store.begin(successor, NextAction.RECONCILE);
         assertThat(evidence(successor).observations())
                 .extracting(Observation::kind)
@@ -221,24 +223,25 @@ class EvidenceInboxTest {
         return new EvidenceInbox(store.transactions);
     }
 
-    private static InboxResult.Matched stored(Origin teller, ProviderEvent event) {
-        InboxResult answer = events().store(teller, event);
-        assertThat(answer).isInstanceOf(InboxResult.Matched.class);
-        return (InboxResult.Matched) answer;
+    private static InboxResult.Matched storeMatched(Origin origin, ProviderEvent event) {
+        InboxResult result = events().store(origin, event);
+        assertThat(result).isInstanceOf(InboxResult.Matched.class);
+        return (InboxResult.Matched) result;
     }
 
-    private static InboxResult.Unmatched unmatched(Origin teller, ProviderEvent event) {
-        InboxResult answer = events().store(teller, event);
-        assertThat(answer).isInstanceOf(InboxResult.Unmatched.class);
-        return (InboxResult.Unmatched) answer;
+    private static InboxResult.Unmatched storeUnmatched(Origin origin, ProviderEvent event) {
+        InboxResult result = events().store(origin, event);
+        assertThat(result).isInstanceOf(InboxResult.Unmatched.class);
+        return (InboxResult.Unmatched) result;
     }
 
     private static ProviderEvent succeeded(String id, Fence fence) {
         return event(id, key(fence), send -> StoreFixture.succeeded(fence));
     }
 
-    private static ProviderEvent event(String id, String providerKey, Function<SendRequest, ProviderOutcome> meaning) {
-        return new ProviderEvent(id, new RefundRef(providerKey, null), meaning, new Response("OK", null, "{}"));
+    private static ProviderEvent event(
+            String id, String providerKey, Function<SendRequest, ProviderOutcome> outcomeFor) {
+        return new ProviderEvent(id, new RefundRef(providerKey, null), outcomeFor, new Response("OK", null, "{}"));
     }
 
     private static String key(Fence fence) {

@@ -1,13 +1,13 @@
 package dev.refundfence.engine.inbox;
 
-import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Status.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A webhook can arrive before its refund is known. It is stored, and matched once the key or id is known. */
+/** A webhook can arrive before its refund is known. It is stored, and matched once the key or ID is known. */
 @Tag("service")
 class OrphanMatcherTest {
 
@@ -50,15 +50,15 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void what_names_only_the_providers_id_is_matched_when_the_id_turns_up() {
-        Fence fence = store.sending();
-        long told = told(LEDGER, null, "pr-" + fence.jobId());
+    void early_webhook_is_matched_once_refund_id_is_known() {
+        Fence fence = store.newStartedSend();
+        long observationId = storeUnmatched(LEDGER, null, "pr-" + fence.jobId());
         assertThat(orphans.matchNext(10)).isZero();
 
-        idTurnsUp(fence);
+        storeProviderRefundId(fence);
 
         assertThat(orphans.matchNext(10)).isEqualTo(1);
-        assertThat(store.rows.unread(fence.jobId())).containsExactly(told);
+        assertThat(store.rows.unread(fence.jobId())).containsExactly(observationId);
         assertThat(store.claim(fence.jobId()).result()).isEqualTo(CLAIMED);
         assertThat(new Reviews(store.transactions).orphans(0, 10).items()).isEmpty();
         assertThat(store.rows.history(fence.jobId()).observations())
@@ -67,88 +67,88 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void change_reported_before_a_success_was_booked_makes_its_lookup_due() {
-        Fence fence = store.held();
+    void change_reported_before_completion_schedules_lookup() {
+        Fence fence = store.newClaim();
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
-        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookupAt()).isNotNull();
     }
 
     @Test
-    void return_reported_before_a_success_was_booked_makes_its_lookup_due() {
-        Fence fence = store.held();
+    void return_reported_before_completion_schedules_lookup() {
+        Fence fence = store.newClaim();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
         new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
-        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         assertThat(orphans.matchNext(10)).isEqualTo(1);
         assertThat(store.rows.outflow("pr-" + fence.jobId()).getNextLookupAt()).isNotNull();
     }
 
     @Test
-    void what_was_matched_once_is_not_matched_again() {
-        Fence fence = store.sending();
-        told(LEDGER, null, "pr-" + fence.jobId());
-        idTurnsUp(fence);
+    void concurrent_matchers_match_event_only_once() {
+        Fence fence = store.newStartedSend();
+        storeUnmatched(LEDGER, null, "pr-" + fence.jobId());
+        storeProviderRefundId(fence);
 
-        List<Object> answers = Together.run(Collections.nCopies(8, () -> orphans.matchNext(10)));
+        List<Object> results = Concurrently.run(Collections.nCopies(8, () -> orphans.matchNext(10)));
 
-        assertThat(answers.stream().mapToInt(Integer.class::cast).sum()).isEqualTo(1);
+        assertThat(results.stream().mapToInt(Integer.class::cast).sum()).isEqualTo(1);
         assertThat(store.rows.unread(fence.jobId())).hasSize(1);
     }
 
     @Test
-    void another_accounts_id_and_an_id_beside_anothers_key_are_not_ours() {
-        Fence fence = store.sending();
+    void event_with_other_account_or_key_is_not_matched() {
+        Fence fence = store.newStartedSend();
         String id = "pr-" + fence.jobId();
-        told(Reports.webhooks(StoreFixture.LEDGER, "another", false), null, id);
-        told(LEDGER, "anothers-key", id);
-        idTurnsUp(fence);
+        storeUnmatched(Reports.webhooks(StoreFixture.LEDGER, "another", false), null, id);
+        storeUnmatched(LEDGER, "anothers-key", id);
+        storeProviderRefundId(fence);
 
         assertThat(orphans.matchNext(10)).isZero();
         assertThat(store.rows.unread(fence.jobId())).isEmpty();
     }
 
     @Test
-    void new_orphan_is_matched_at_once_behind_ten_thousand_orphans() {
-        Fence fence = store.sending();
+    void new_event_is_matched_despite_large_backlog() {
+        Fence fence = store.newStartedSend();
         String id = "pr-" + fence.jobId();
-        long first = told(LEDGER, null, "pr-nobodys");
+        long first = storeUnmatched(LEDGER, null, "pr-nobodys");
         store.rows.execute(
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id,"
                         + " outcome, is_proof, payload, received_at)"
                         + " WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 100)"
                         + " SELECT provider, provider_account, UUID(), kind, UUID(), outcome, is_proof, payload, received_at"
                         + " FROM provider_observations, number, number more WHERE id = " + first);
-        told(LEDGER, null, id);
-        idTurnsUp(fence);
+        storeUnmatched(LEDGER, null, id);
+        storeProviderRefundId(fence);
 
         assertThat(orphans.matchNext(10)).isEqualTo(1);
     }
 
     @Test
-    void page_is_no_longer_than_asked_for() {
-        Fence fence = store.sending();
+    void matching_stops_at_the_limit() {
+        Fence fence = store.newStartedSend();
         String id = "pr-" + fence.jobId();
-        told(LEDGER, null, id);
-        told(LEDGER, null, id);
-        idTurnsUp(fence);
+        storeUnmatched(LEDGER, null, id);
+        storeUnmatched(LEDGER, null, id);
+        storeProviderRefundId(fence);
 
         assertThat(orphans.matchNext(1)).isEqualTo(1);
         assertThat(orphans.matchNext(10)).isEqualTo(1);
     }
 
-    private long told(Origin teller, @Nullable String key, String id) {
+    private long storeUnmatched(Origin origin, @Nullable String key, String id) {
         ProviderEvent event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new RefundRef(key, id),
                 send -> new Succeeded(id),
                 new Response("OK", null, "{}"));
-        return ((Unmatched) new EvidenceInbox(store.transactions).store(teller, event)).observationId();
+        return ((Unmatched) new EvidenceInbox(store.transactions).store(origin, event)).observationId();
     }
 
-    private void idTurnsUp(Fence fence) {
+    private void storeProviderRefundId(Fence fence) {
         store.write(
                 fence,
                 new Decision.Reschedule(

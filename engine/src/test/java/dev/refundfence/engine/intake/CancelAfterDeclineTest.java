@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The provider has rejected a refund for a missing capture. Its caller may cancel it, unless anything suggests that it was paid. */
+/**
+ * The provider has declined a refund because the payment is not captured yet. The caller can cancel the refund, unless there is any sign
+ * that it was paid.
+ */
 @Tag("service")
 class CancelAfterDeclineTest {
     @AutoClose
@@ -24,9 +27,10 @@ class CancelAfterDeclineTest {
     private long job;
 
     @BeforeEach
-    void reject() {
-        Fence fence = store.sending();
-        store.answered(fence, NextAction.SEND, new ProviderOutcome.Declined("early", ReviewReason.NOT_CAPTURED, false));
+    void declineRefund() {
+        Fence fence = store.newStartedSend();
+        store.storeResponse(
+                fence, NextAction.SEND, new ProviderOutcome.Declined("early", ReviewReason.NOT_CAPTURED, false));
         store.write(
                 fence,
                 new Decision.Reschedule(NextAction.SEND, Duration.ofHours(1), Decision.Explanation.because("early")));
@@ -34,28 +38,31 @@ class CancelAfterDeclineTest {
     }
 
     @Test
-    void it_is_cancelled() {
+    void declined_refund_can_be_cancelled() {
         assertThat(cancel()).isInstanceOf(CancellationResult.Cancelled.class);
     }
 
     @Test
-    void but_not_before_a_webhook_about_it_is_checked() {
+    void unverified_webhook_blocks_cancel() {
         reportWithoutLookup(new ProviderOutcome.Unknown("an unknown word"));
 
         assertThat(cancel()).isInstanceOf(CancellationResult.InProgress.class);
     }
 
     @Test
-    void nor_while_a_payout_is_recorded_under_its_key() {
+    void reported_payout_blocks_cancel() {
         reportWithoutLookup(new ProviderOutcome.Succeeded("pr-1"));
         store.rows.execute("DELETE FROM unread_evidence");
 
         assertThat(cancel()).isInstanceOf(CancellationResult.InProgress.class);
     }
 
-    /** A webhook also makes a lookup the next step, which alone prevents a cancel. That is undone here. */
+    /**
+     * A webhook also makes a lookup the next step, which is enough to prevent a cancel. Undo that, so that the test covers the other
+     * checks.
+     */
     private void reportWithoutLookup(ProviderOutcome outcome) {
-        store.evidenceArrived(job, outcome, false);
+        store.storeWebhook(job, outcome, false);
         store.rows.execute("UPDATE refund_jobs SET next_action = 'send' WHERE id = " + job);
     }
 

@@ -1,15 +1,15 @@
 package dev.refundfence.engine.intake;
 
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
-import static dev.refundfence.refund.ClaimResult.Result.CLAIMED;
-import static dev.refundfence.refund.ClaimResult.Result.CLOSED;
+import static dev.refundfence.refund.ClaimResult.Status.CLAIMED;
+import static dev.refundfence.refund.ClaimResult.Status.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -52,7 +52,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_of_a_refund_that_was_never_claimed_frees_its_amount_and_publishes_an_event() {
+    void cancel_releases_reserved_amount_and_publishes_event() {
         long job = store.accepted();
         Cancelled cancelled = (Cancelled) cancel(job);
         assertThat(cancelled.status().state()).isEqualTo(RefundState.CANCELLED);
@@ -63,7 +63,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_repeated_gets_the_same_answer_and_changes_nothing() {
+    void repeated_cancel_returns_same_result() {
         long job = store.accepted();
         CancellationResult first = cancel(job);
         RefundJobsRecord before = store.rows.job(job);
@@ -73,18 +73,18 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_while_a_claim_holds_it_says_how_long_to_wait() {
-        Fence fence = store.held();
+    void cancel_of_claimed_refund_returns_retry_delay() {
+        Fence fence = store.newClaim();
         InProgress wait = (InProgress) cancel(fence.jobId());
         assertThat(wait.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
     }
 
     @Test
-    void cancel_is_rejected_while_a_send_may_have_paid() {
-        Fence fence = store.sending();
+    void cancel_is_rejected_if_refund_may_be_paid() {
+        Fence fence = store.newStartedSend();
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadySent.class);
-        store.endedWithoutResponse(fence, new ProviderOutcome.Unknown("timeout"));
+        store.storeResultWithoutResponse(fence, new ProviderOutcome.Unknown("timeout"));
         store.writes.write(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadySent.class);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.READY);
@@ -92,14 +92,14 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_goes_through_once_a_claim_has_ended_without_a_call() {
-        Fence fence = store.held();
+    void cancel_succeeds_after_claim_ends_without_sending() {
+        Fence fence = store.newClaim();
         store.writes.write(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
     }
 
     @Test
-    void cancel_of_a_refund_that_ended_otherwise_says_how() {
+    void cancel_of_finished_refund_returns_its_state() {
         ExpectedVersion success = store.closedAsSucceeded();
         assertThat(cancel(success.jobId()))
                 .isInstanceOfSatisfying(
@@ -107,7 +107,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_by_another_caller_leaves_the_refund_alone() {
+    void caller_cannot_cancel_another_callers_refund() {
         long job = store.accepted();
         RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
 
@@ -116,7 +116,7 @@ class CancellationsTest {
     }
 
     @Test
-    void operator_cancels_a_held_refund_of_the_shop() {
+    void operator_can_cancel_refund_on_hold() {
         String payment = store.payment();
         store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
         long job = store.accepted(payment);
@@ -130,7 +130,7 @@ class CancellationsTest {
     }
 
     @Test
-    void operator_cannot_cancel_after_an_unanswered_send() {
+    void operator_cannot_cancel_when_send_outcome_is_unknown() {
         long job = store.inReview().jobId();
 
         assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(AlreadySent.class);
@@ -149,7 +149,7 @@ class CancellationsTest {
     }
 
     @Test
-    void workflow_needs_no_signal_for_its_own_cancel() {
+    void cancel_from_workflow_schedules_no_signal() {
         long job = store.accepted();
 
         store.cancels.cancelFromWorkflow(key(job));
@@ -159,7 +159,7 @@ class CancellationsTest {
 
     @Test
     void workflow_cancel_is_too_late_after_a_send() {
-        long sending = store.sending().jobId();
+        long sending = store.newStartedSend().jobId();
         long paid = store.closedAsSucceeded().jobId();
         RefundJobsRecord before = store.rows.job(sending);
 
@@ -179,27 +179,27 @@ class CancellationsTest {
     }
 
     @RepeatedTest(5)
-    void claim_and_cancel_at_the_same_time_have_one_winner() {
+    void concurrent_claim_and_cancel_have_one_winner() {
         long job = store.accepted();
-        List<Object> answers = Together.run(List.of(() -> store.claim(job), () -> cancel(job)));
-        boolean claimed = ((ClaimResult) answers.get(0)).result() == CLAIMED;
-        boolean cancelled = answers.get(1) instanceof Cancelled;
+        List<Object> results = Concurrently.run(List.of(() -> store.claim(job), () -> cancel(job)));
+        boolean claimed = ((ClaimResult) results.get(0)).result() == CLAIMED;
+        boolean cancelled = results.get(1) instanceof Cancelled;
         assertThat(claimed).isNotEqualTo(cancelled);
         assertThat(store.rows.job(job).getState().word()).isEqualTo(cancelled ? "cancelled" : "running");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(cancelled ? 0 : 1_500);
     }
 
     @Test
-    void refund_that_a_stored_proof_shows_as_paid_is_not_cancelled() {
+    void refund_confirmed_as_paid_cannot_be_cancelled() {
         long job = store.accepted();
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.InProgress.class);
     }
 
     @Test
-    void cancel_succeeds_if_the_send_never_left() {
-        Fence fence = store.sending();
-        store.endedWithoutResponse(fence, new NotSent("connection refused"));
+    void cancel_succeeds_if_send_never_reached_provider() {
+        Fence fence = store.newStartedSend();
+        store.storeResultWithoutResponse(fence, new NotSent("connection refused"));
         store.writes.write(fence);
 
         assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);

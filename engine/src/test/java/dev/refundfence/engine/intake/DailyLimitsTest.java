@@ -3,8 +3,8 @@ package dev.refundfence.engine.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -25,23 +25,23 @@ class DailyLimitsTest {
         store.close();
     }
 
-    private String ask(ValidRefundRequest request) {
+    private String submit(ValidRefundRequest request) {
         DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
-        IntakeResult answer = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
+        IntakeResult result = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
                 .accept(request);
-        return answer instanceof IntakeResult.Rejected rejected
+        return result instanceof IntakeResult.Rejected rejected
                 ? rejected.code().word()
-                : answer.getClass().getSimpleName();
+                : result.getClass().getSimpleName();
     }
 
     @Test
-    void refunds_of_many_payments_at_once_share_one_limit() {
-        List<String> answers = Together.run(Stream.generate(() -> StoreFixture.request(store.payment(), 250))
+    void concurrent_refunds_share_one_daily_limit() {
+        List<String> results = Concurrently.run(Stream.generate(() -> StoreFixture.request(store.payment(), 250))
                 .limit(12)
-                .map(request -> Together.call(() -> ask(request)))
+                .map(request -> Concurrently.call(() -> submit(request)))
                 .toList());
 
-        assertThat(answers)
+        assertThat(results)
                 .containsOnly("Accepted", "daily_limit_exceeded")
                 .filteredOn("Accepted"::equals)
                 .hasSize(4);
@@ -50,17 +50,17 @@ class DailyLimitsTest {
     }
 
     @Test
-    void bulk_refunds_leave_the_last_tenth_to_single_refunds() {
-        assertThat(ask(bulk(900))).isEqualTo("Accepted");
-        assertThat(ask(bulk(1))).isEqualTo("daily_limit_exceeded");
-        assertThat(ask(StoreFixture.request(store.payment(), 100))).isEqualTo("Accepted");
-        assertThat(ask(StoreFixture.request(store.payment(), 1))).isEqualTo("daily_limit_exceeded");
+    void bulk_refunds_cannot_use_last_tenth_of_limit() {
+        assertThat(submit(bulk(900))).isEqualTo("Accepted");
+        assertThat(submit(bulk(1))).isEqualTo("daily_limit_exceeded");
+        assertThat(submit(StoreFixture.request(store.payment(), 100))).isEqualTo("Accepted");
+        assertThat(submit(StoreFixture.request(store.payment(), 1))).isEqualTo("daily_limit_exceeded");
     }
 
     @Test
-    void a_bulk_refund_that_would_never_fit_into_nine_tenths_may_use_the_whole_limit() {
-        assertThat(ask(bulk(1_001))).isEqualTo("daily_limit_exceeded");
-        assertThat(ask(bulk(901))).isEqualTo("Accepted");
+    void oversized_bulk_refund_may_use_whole_limit() {
+        assertThat(submit(bulk(1_001))).isEqualTo("daily_limit_exceeded");
+        assertThat(submit(bulk(901))).isEqualTo("Accepted");
     }
 
     private ValidRefundRequest bulk(long minor) {
@@ -70,20 +70,20 @@ class DailyLimitsTest {
     }
 
     @Test
-    void repeats_and_rejections_use_nothing_up_and_a_rejected_key_is_accepted_on_the_next_day() {
+    void only_accepted_refunds_count_and_limit_resets_next_day() {
         String payment = store.payment();
         ValidRefundRequest first = StoreFixture.request(payment, 900);
         ValidRefundRequest over = StoreFixture.request(payment, 101);
 
-        assertThat(ask(StoreFixture.request(store.payment(100, "EUR"), 500))).isEqualTo("exceeds_refundable");
-        assertThat(ask(first)).isEqualTo("Accepted");
-        assertThat(ask(first)).isEqualTo("AlreadyAccepted");
-        assertThat(ask(over)).isEqualTo("daily_limit_exceeded");
-        assertThat(ask(StoreFixture.request(payment, 100))).isEqualTo("Accepted");
-        assertThat(ask(StoreFixture.request("in-dollars", store.payment(100, "USD"), new Money(1, "USD"))))
+        assertThat(submit(StoreFixture.request(store.payment(100, "EUR"), 500))).isEqualTo("exceeds_refundable");
+        assertThat(submit(first)).isEqualTo("Accepted");
+        assertThat(submit(first)).isEqualTo("AlreadyAccepted");
+        assertThat(submit(over)).isEqualTo("daily_limit_exceeded");
+        assertThat(submit(StoreFixture.request(payment, 100))).isEqualTo("Accepted");
+        assertThat(submit(StoreFixture.request("in-dollars", store.payment(100, "USD"), new Money(1, "USD"))))
                 .isEqualTo("daily_limit_exceeded");
 
         store.asOwner("UPDATE daily_totals SET utc_day = utc_day - INTERVAL 1 DAY");
-        assertThat(ask(over)).isEqualTo("Accepted");
+        assertThat(submit(over)).isEqualTo("Accepted");
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.types.Requester;
@@ -47,9 +47,9 @@ class RefundIntakeTest {
     }
 
     @Test
-    void accepted_refund_is_ready_at_once_and_its_amount_is_reserved() {
+    void accepted_refund_is_ready_and_reserves_its_amount() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        Accepted accepted = (Accepted) store.acceptances.accept(request);
+        Accepted accepted = (Accepted) store.refundIntake.accept(request);
         assertThat(accepted.refund().provider()).isEqualTo("ledger");
         assertThat(accepted.refund().state()).isEqualTo(RefundState.READY);
         assertThat(accepted.refund().dueIn()).isEqualTo(Duration.ZERO);
@@ -62,30 +62,30 @@ class RefundIntakeTest {
     }
 
     @Test
-    void same_request_again_gets_the_same_refund_and_reserves_nothing() {
+    void retry_returns_same_refund_without_reserving_again() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        Accepted first = (Accepted) store.acceptances.accept(request);
-        AlreadyAccepted again = (AlreadyAccepted) store.acceptances.accept(request);
+        Accepted first = (Accepted) store.refundIntake.accept(request);
+        AlreadyAccepted again = (AlreadyAccepted) store.refundIntake.accept(request);
         long job = first.refund().jobId();
         assertThat(again.refund().jobId()).isEqualTo(job);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
     }
 
     @Test
-    void reason_and_labels_are_not_part_of_the_meaning_and_the_first_ones_stay() {
+    void retry_keeps_original_reason_and_metadata() {
         String payment = store.payment();
         ValidRefundRequest first = with(StoreFixture.request("k-labels", payment, eur(1_500)), "broken", "red");
         ValidRefundRequest other = with(StoreFixture.request("k-labels", payment, eur(1_500)), "late", "blue");
-        long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
-        assertThat(store.acceptances.accept(other)).isInstanceOf(AlreadyAccepted.class);
+        long job = ((Accepted) store.refundIntake.accept(first)).refund().jobId();
+        assertThat(store.refundIntake.accept(other)).isInstanceOf(AlreadyAccepted.class);
         assertThat(store.rows.job(job).getReason()).isEqualTo("broken");
         assertThat(store.rows.job(job).getMetadata()).contains("colour", "red");
     }
 
     @Test
-    void outgoing_event_holds_neither_the_reason_nor_the_labels() {
+    void outgoing_event_omits_reason_and_metadata() {
         ValidRefundRequest request = with(StoreFixture.request(store.payment(), 1_500), "for Ms Miller", "secret");
-        long job = ((Accepted) store.acceptances.accept(request)).refund().jobId();
+        long job = ((Accepted) store.refundIntake.accept(request)).refund().jobId();
         String payload = store.transactions.read(sql ->
                 sql.fetchSingle(OUTBOX_EVENTS, OUTBOX_EVENTS.JOB_ID.eq(job)).getPayload());
         assertThat(payload)
@@ -95,12 +95,12 @@ class RefundIntakeTest {
     }
 
     @Test
-    void same_key_with_another_amount_is_a_conflict_and_stores_nothing() {
+    void same_key_with_different_amount_is_a_conflict() {
         String payment = store.payment();
         ValidRefundRequest first = StoreFixture.request("k-conflict", payment, eur(1_500));
-        long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
+        long job = ((Accepted) store.refundIntake.accept(first)).refund().jobId();
         ValidRefundRequest other = StoreFixture.request("k-conflict", payment, eur(1_600));
-        assertThat(store.acceptances.accept(other))
+        assertThat(store.refundIntake.accept(other))
                 .isInstanceOfSatisfying(
                         Conflict.class,
                         conflict -> assertThat(conflict.message())
@@ -109,10 +109,10 @@ class RefundIntakeTest {
     }
 
     @Test
-    void event_of_a_too_large_request_has_what_was_left() {
+    void event_for_excessive_amount_includes_refundable_balance() {
         ValidRefundRequest request = StoreFixture.request("k-cent", store.payment(6_200, "EUR"), eur(6_201));
 
-        store.acceptances.accept(request);
+        store.refundIntake.accept(request);
 
         String payload = store.transactions.read(sql -> sql.fetchSingle(
                         OUTBOX_EVENTS,
@@ -123,23 +123,23 @@ class RefundIntakeTest {
     }
 
     @Test
-    void keys_that_differ_in_case_are_two_refunds() {
+    void operation_keys_are_case_sensitive() {
         String payment = store.payment();
-        assertThat(store.acceptances.accept(StoreFixture.request("k-Case", payment, eur(100))))
+        assertThat(store.refundIntake.accept(StoreFixture.request("k-Case", payment, eur(100))))
                 .isInstanceOf(Accepted.class);
-        assertThat(store.acceptances.accept(StoreFixture.request("k-case", payment, eur(100))))
+        assertThat(store.refundIntake.accept(StoreFixture.request("k-case", payment, eur(100))))
                 .isInstanceOf(Accepted.class);
     }
 
     @Test
-    void conflict_comes_before_every_fault_of_the_request() {
-        store.acceptances.accept(StoreFixture.request("k-first", store.payment(), eur(1_500)));
-        IntakeResult answer = store.acceptances.accept(StoreFixture.request("k-first", "pay-nowhere", eur(-1)));
-        assertThat(answer).isInstanceOf(Conflict.class);
+    void key_conflict_is_reported_before_validation_errors() {
+        store.refundIntake.accept(StoreFixture.request("k-first", store.payment(), eur(1_500)));
+        IntakeResult result = store.refundIntake.accept(StoreFixture.request("k-first", "pay-nowhere", eur(-1)));
+        assertThat(result).isInstanceOf(Conflict.class);
     }
 
     @Test
-    void faults_of_the_request_are_rejected_in_the_documented_order_and_not_stored() {
+    void invalid_request_is_rejected_and_not_stored() {
         String payment = store.payment();
         assertRejected(StoreFixture.request("pay-nowhere", -1), RejectionCode.PAYMENT_UNKNOWN);
         assertRejected(StoreFixture.request("k-usd", payment, new Money(-1, "USD")), RejectionCode.CURRENCY_MISMATCH);
@@ -149,16 +149,16 @@ class RefundIntakeTest {
     }
 
     @Test
-    void amount_with_more_decimals_than_the_provider_takes_is_rejected_and_never_rounded() {
-        // The test contract takes TWD without decimals, ISO 4217 has two.
+    void amount_with_too_many_decimals_is_rejected_not_rounded() {
+        // The test contract allows no decimals for TWD, although ISO 4217 defines two.
         String payment = store.payment(10_000, "TWD");
         assertRejected(StoreFixture.request("k-twd", payment, new Money(1_550, "TWD")), RejectionCode.AMOUNT_INVALID);
-        assertThat(store.acceptances.accept(StoreFixture.request("k-twd", payment, new Money(1_500, "TWD"))))
+        assertThat(store.refundIntake.accept(StoreFixture.request("k-twd", payment, new Money(1_500, "TWD"))))
                 .isInstanceOf(Accepted.class);
     }
 
     @Test
-    void part_of_a_payment_is_rejected_where_the_provider_promises_no_partial_refunds() {
+    void partial_refund_is_rejected_if_provider_lacks_support() {
         Capabilities wholeOnly = new Capabilities(false, false, Map.of());
         RefundIntake strict =
                 StoreFixture.intake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
@@ -170,13 +170,13 @@ class RefundIntakeTest {
     }
 
     @Test
-    void stored_rejection_stays_after_the_balance_changed() {
+    void rejection_is_repeated_even_after_balance_increases() {
         String payment = store.payment();
         ValidRefundRequest tooMuch = StoreFixture.request(payment, 10_001);
-        Rejected rejected = (Rejected) store.acceptances.accept(tooMuch);
+        Rejected rejected = (Rejected) store.refundIntake.accept(tooMuch);
         assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
         store.asOwner("UPDATE payments SET captured_minor = 20000 WHERE payment_id = '" + payment + "'");
-        assertThat(store.acceptances.accept(tooMuch)).isEqualTo(rejected);
+        assertThat(store.refundIntake.accept(tooMuch)).isEqualTo(rejected);
         long job = store.rows.jobId(tooMuch.key());
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("exceeds_refundable");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
@@ -185,7 +185,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void an_open_chargeback_rejects_only_what_would_not_fit_after_a_win() {
+    void open_chargeback_does_not_count_against_new_refund() {
         String payment = store.payment();
         var at = store.payments
                 .find(StoreFixture.SHOP, payment)
@@ -198,76 +198,77 @@ class RefundIntakeTest {
         }
         ValidRefundRequest request = StoreFixture.request(payment, 3_000);
 
-        assertThat(store.acceptances.accept(request))
+        assertThat(store.refundIntake.accept(request))
                 .isInstanceOfSatisfying(
                         Accepted.class,
                         held -> assertThat(held.refund().waitsFor()).isEqualTo("held_disputed"));
-        assertThat(store.acceptances.accept(StoreFixture.request(payment, 7_001)))
+        assertThat(store.refundIntake.accept(StoreFixture.request(payment, 7_001)))
                 .isInstanceOfSatisfying(
                         Rejected.class, r -> assertThat(r.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE));
     }
 
     @Test
-    void a_line_of_a_file_is_held_during_a_dispute() {
+    void batch_line_is_put_on_hold_during_dispute() {
         String payment = store.payment();
         store.rows.dispute(payment);
 
-        var terms = new Requester.Batch(1, "ann", true);
+        var requester = new Requester.Batch(1, "ann", true);
         var line = StoreFixture.request(payment, 3_000);
 
-        IntakeResult answer = store.transactions.read(sql -> store.acceptances.acceptPreviewed(sql, line, terms, 0));
+        IntakeResult result =
+                store.transactions.read(sql -> store.refundIntake.acceptPreviewed(sql, line, requester, 0));
 
-        assertThat(((Accepted) answer).refund().waitsFor()).isEqualTo("held_disputed");
+        assertThat(((Accepted) result).refund().waitsFor()).isEqualTo("held_disputed");
     }
 
     @Test
-    void over_refund_by_twenty_concurrent_refunds_never_exceeds_what_was_captured() {
+    void concurrent_refunds_never_exceed_captured_amount() {
         String payment = store.payment();
-        List<IntakeResult> answers = Together.run(IntStream.range(0, 20)
-                .mapToObj(i -> Together.call(() -> store.acceptances.accept(StoreFixture.request(payment, 1_500))))
+        List<IntakeResult> results = Concurrently.run(IntStream.range(0, 20)
+                .mapToObj(i -> Concurrently.call(() -> store.refundIntake.accept(StoreFixture.request(payment, 1_500))))
                 .toList());
-        assertThat(answers).filteredOn(Accepted.class::isInstance).hasSize(6);
-        assertThat(answers).filteredOn(Rejected.class::isInstance).hasSize(14);
+        assertThat(results).filteredOn(Accepted.class::isInstance).hasSize(6);
+        assertThat(results).filteredOn(Rejected.class::isInstance).hasSize(14);
         assertThat(store.payments.find(StoreFixture.SHOP, payment).orElseThrow().reservedMinor())
                 .isEqualTo(9_000);
     }
 
     @Test
-    void same_key_at_the_same_time_is_accepted_once() {
+    void concurrent_requests_with_same_key_are_accepted_once() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        List<IntakeResult> answers = Together.run(IntStream.range(0, 12)
-                .mapToObj(i -> Together.call(() -> store.acceptances.accept(request)))
+        List<IntakeResult> results = Concurrently.run(IntStream.range(0, 12)
+                .mapToObj(i -> Concurrently.call(() -> store.refundIntake.accept(request)))
                 .toList());
-        assertThat(answers).filteredOn(Accepted.class::isInstance).hasSize(1);
-        assertThat(answers).filteredOn(AlreadyAccepted.class::isInstance).hasSize(11);
+        assertThat(results).filteredOn(Accepted.class::isInstance).hasSize(1);
+        assertThat(results).filteredOn(AlreadyAccepted.class::isInstance).hasSize(11);
         assertThat(store.rows.paymentOf(store.rows.jobId(request.key())).getReservedMinor())
                 .isEqualTo(1_500);
     }
 
     @Test
-    void same_rejection_at_the_same_time_is_stored_once() {
+    void concurrent_rejections_of_same_key_are_stored_once() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
-        List<IntakeResult> answers = Together.run(IntStream.range(0, 12)
-                .mapToObj(i -> Together.call(() -> store.acceptances.accept(request)))
+        List<IntakeResult> results = Concurrently.run(IntStream.range(0, 12)
+                .mapToObj(i -> Concurrently.call(() -> store.refundIntake.accept(request)))
                 .toList());
-        assertThat(answers).hasOnlyElementsOfType(Rejected.class);
+        assertThat(results).hasOnlyElementsOfType(Rejected.class);
         assertThat(store.rows.causes(store.rows.jobId(request.key()))).containsExactly("rejected");
     }
 
     @Test
-    void provider_that_is_not_configured_here_is_named_and_rejects_nothing_for_ever() {
+    void request_for_unconfigured_provider_can_be_retried() {
         RefundIntake elsewhere = StoreFixture.intake(store.transactions, provider -> null);
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Rejected.class, rejected -> {
             assertThat(rejected.code()).isEqualTo(RejectionCode.PROVIDER_UNKNOWN);
             assertThat(rejected.message()).contains("refunds.providers.ledger");
         });
-        assertThat(store.acceptances.accept(request)).isInstanceOf(Accepted.class);
+        assertThat(store.refundIntake.accept(request)).isInstanceOf(Accepted.class);
         assertThat(elsewhere.accept(request)).isInstanceOf(AlreadyAccepted.class);
     }
 
     private static void assertRejected(ValidRefundRequest request, RejectionCode code) {
-        assertThat(store.acceptances.accept(request))
+        assertThat(store.refundIntake.accept(request))
                 .isInstanceOfSatisfying(
                         Rejected.class, r -> assertThat(r.code()).isEqualTo(code));
         int stored = store.transactions.read(sql -> sql.fetchCount(

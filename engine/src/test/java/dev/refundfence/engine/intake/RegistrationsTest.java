@@ -28,7 +28,7 @@ class RegistrationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "RUR", "VEF"})
-    void rejects_funds_metals_and_old_currencies(String currency) {
+    void rejects_non_payment_and_obsolete_currencies(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOfSatisfying(
                         RegistrationResult.Rejected.class,
@@ -37,7 +37,7 @@ class RegistrationsTest {
 
     @Test
     void captured_amount_with_too_many_decimals_is_rejected() {
-        // The test contract takes TWD without decimals, ISO 4217 has two.
+        // The test contract allows no decimals for TWD, although ISO 4217 defines two.
         assertThat(register("pay-cents", "wallet/cents", new Money(150, "TWD")))
                 .isInstanceOfSatisfying(
                         RegistrationResult.Rejected.class,
@@ -56,7 +56,7 @@ class RegistrationsTest {
         "CREDENTIALS_REJECTED, correct them under refunds.providers.ledger",
         "UNREACHABLE, check refunds.providers.ledger.base-url"
     })
-    void failed_read_names_the_setting(StopReason reason, String fix) {
+    void provider_error_message_points_to_setting(StopReason reason, String fix) {
         var registrations = new Registrations(
                 store.transactions,
                 new ScriptedGateway().failingToFindPayments(reason).alone());

@@ -50,7 +50,7 @@ class RejectedRequestsTest {
         rejected.deleteResolved();
         assertThat(rejected.search(key)).map(RejectedRequest::code).containsExactly("currency_mismatch");
 
-        store.acceptances.accept(request);
+        store.refundIntake.accept(request);
 
         assertThat(rejected.search(key)).isEmpty();
         rejected.deleteResolved();
@@ -61,14 +61,14 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void amount_is_kept_if_its_currency_is_in_lower_case() {
+    void amount_is_recorded_for_lower_case_currency() {
         rejected.record(request.key(), "order-1", 1_500L, "eur", UNKNOWN);
 
         assertThat(rejected.search(key)).map(RejectedRequest::amount).containsExactly(new Money(1_500, "EUR"));
     }
 
     @Test
-    void dismissal_leaves_a_tombstone_and_one_audit_entry() {
+    void dismissal_cancels_key_and_is_audited_once() {
         assertThat(dismiss()).as("a key that was never rejected").isFalse();
         reject(UNKNOWN);
 
@@ -77,15 +77,15 @@ class RejectedRequestsTest {
         assertThat(reject(UNKNOWN).code()).isEqualTo(RejectionCode.OPERATION_KEY_CANCELLED);
         assertThat(rejected.search(key)).isEmpty();
         assertThat(auditedActions()).containsExactly("dismiss_request");
-        store.acceptances.accept(request);
+        store.refundIntake.accept(request);
         assertThat(state()).isEqualTo(RefundState.CANCELLED);
     }
 
     @Test
-    void dismissal_does_not_cancel_a_concurrent_accept() {
+    void dismissal_does_not_cancel_concurrently_accepted_refund() {
         reject(UNKNOWN);
 
-        try (var accept = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.acceptances.accept(request))) {
+        try (var accept = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.refundIntake.accept(request))) {
             CompletableFuture<Boolean> dismissal =
                     CompletableFuture.supplyAsync(this::dismiss, Thread::startVirtualThread);
             Blocked.untilWaiting(store, dismissal, "%operation_keys%");
@@ -98,7 +98,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void flood_keeps_the_oldest_and_hides_no_other_code() {
+    void flood_of_one_error_does_not_hide_other_errors() {
         for (int i = 0; i < RejectedRequests.MAX_PER_CODE + 10; i++) {
             rejectForOtherCaller("key-" + i, "order-" + i, UNKNOWN);
         }
@@ -116,7 +116,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void flood_for_one_payment_leaves_room_for_others() {
+    void flood_for_one_payment_leaves_room_for_other_payments() {
         for (int i = 0; i < RejectedRequests.MAX_PER_PAYMENT + 10; i++) {
             rejectForOtherCaller("retry-" + i, "looping", UNKNOWN);
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cancel that overtakes its request still stops the refund. */
+/** A cancel that arrives before its request still stops the refund. */
 @Tag("service")
 class TombstonesTest {
 
@@ -27,23 +27,23 @@ class TombstonesTest {
     private final ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
 
     @Test
-    void late_request_is_stored_as_cancelled() {
+    void request_arriving_after_its_cancel_is_stored_as_cancelled() {
         assertThat(cancel()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
-        assertThat(store.acceptances.exists(request.key())).isFalse();
+        assertThat(store.refundIntake.exists(request.key())).isFalse();
 
-        assertAnsweredCancelled(accept());
+        assertCancelledResult(accept());
 
         assertNeverSent();
         assertThat(store.rows.events(store.rows.jobId(request.key()))).containsExactly("refund.cancelled");
     }
 
     @Test
-    void repeats_change_nothing() {
+    void repeated_cancel_and_request_change_nothing() {
         cancel();
         assertThat(cancel()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
         accept();
 
-        assertAnsweredCancelled(accept());
+        assertCancelledResult(accept());
         assertThat(cancel()).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertNeverSent();
@@ -54,12 +54,12 @@ class TombstonesTest {
     void fast_path_does_not_accept_a_cancelled_key() {
         cancel();
 
-        assertThat(store.acceptances.tryToAccept(request, sql -> {})).isNull();
-        assertAnsweredCancelled(accept());
+        assertThat(store.refundIntake.tryToAccept(request, sql -> {})).isNull();
+        assertCancelledResult(accept());
     }
 
     @Test
-    void operators_cancel_leaves_no_tombstone() {
+    void operator_cancel_of_unknown_key_does_not_block_it() {
         assertThat(store.cancels.cancelAsOperator(request.key(), "ann"))
                 .isInstanceOf(CancellationResult.NotFound.class);
 
@@ -72,7 +72,7 @@ class TombstonesTest {
             CompletableFuture<IntakeResult> late = startAndAwaitKeyLock(this::accept);
 
             assertThat(cancel.goOn()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
-            assertAnsweredCancelled(late.join());
+            assertCancelledResult(late.join());
         }
         assertNeverSent();
     }
@@ -99,11 +99,11 @@ class TombstonesTest {
     }
 
     private IntakeResult accept() {
-        return store.acceptances.accept(request);
+        return store.refundIntake.accept(request);
     }
 
-    private static void assertAnsweredCancelled(IntakeResult answer) {
-        assertThat(answer)
+    private static void assertCancelledResult(IntakeResult result) {
+        assertThat(result)
                 .isInstanceOfSatisfying(
                         IntakeResult.AlreadyAccepted.class,
                         stored -> assertThat(stored.refund().state()).isEqualTo(RefundState.CANCELLED));
@@ -112,7 +112,7 @@ class TombstonesTest {
     private void assertNeverSent() {
         long job = store.rows.jobId(request.key());
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
-        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLOSED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Status.CLOSED);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
     }
 }

@@ -26,7 +26,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void newer_token_takes_a_role_from_older_ones_but_gives_them_none() {
+    void newer_token_revokes_but_never_grants_older_tokens_roles() {
         assertThat(token("ann", 1, "viewer", "reviewer")).containsExactly("viewer", "reviewer");
         assertThat(token("ann", 2, "viewer", "approver")).containsExactly("viewer", "approver");
 
@@ -35,7 +35,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void of_two_tokens_from_one_second_the_one_with_fewer_roles_counts() {
+    void fewer_roles_win_when_token_timestamps_tie() {
         token("ann", 1, "viewer", "approver");
         token("ann", 1, "viewer");
 
@@ -43,7 +43,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void account_keeps_its_first_name_so_that_it_cannot_approve_its_own_proposal() {
+    void account_keeps_original_name_to_prevent_self_approval() {
         token("ann", 1, "reviewer", "approver");
 
         assertThat(token("ann.lee", 2, "reviewer", "approver")).isNull();
@@ -51,7 +51,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void roles_that_were_last_heard_a_week_ago_count_for_nothing() {
+    void roles_expire_after_one_week() {
         token("ann", -8 * 86_400, "reviewer");
 
         assertThat(accounts.rolesOf("ann")).isEmpty();

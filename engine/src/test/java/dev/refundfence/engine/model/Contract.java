@@ -3,18 +3,16 @@ package dev.refundfence.engine.model;
 /** What the modelled provider guarantees about keys and lookups. Each constant leads to different decisions. */
 public enum Contract {
     /** Replays the stored response, including a rejection. */
-    REPLAYS("The provider replays every stored response to a key", true, true, false),
+    REPLAYS(true, true, false),
     /** Replays the response to an accepted request, but evaluates a rejected one again and executes a failed one again. */
-    EXECUTES_FAILED_AGAIN(
-            "The provider evaluates rejected and failed requests again under the same key", true, false, true),
+    EXECUTES_FAILED_AGAIN(true, false, true),
     /** Treats every request as new. */
-    NO_PROMISE("The provider ignores idempotency keys", false, false, false),
+    NO_PROMISE(false, false, false),
     /** Has no lookup: responses and events are the only evidence. */
-    NO_LOOKUP("The provider has no lookup and ignores idempotency keys", false, false, false),
+    NO_LOOKUP(false, false, false),
     /** Has no lookup, but replays the response to an accepted request, so a resend is the only question. */
-    ONLY_RESEND("The provider has no lookup, and replays the response to an accepted request", true, false, false);
+    ONLY_RESEND(true, false, false);
 
-    final String description;
     /** Resending the same request under an unexpired key creates no second refund. */
     final boolean mayResend;
     /** A rejection is stored under the key, so it applies to every request with that key. */
@@ -22,8 +20,7 @@ public enum Contract {
     /** A request under the key of a failed refund creates a new refund. */
     final boolean executesFailedAgain;
 
-    Contract(String description, boolean mayResend, boolean storesRejections, boolean executesFailedAgain) {
-        this.description = description;
+    Contract(boolean mayResend, boolean storesRejections, boolean executesFailedAgain) {
         this.mayResend = mayResend;
         this.storesRejections = storesRejections;
         this.executesFailedAgain = executesFailedAgain;

@@ -20,21 +20,21 @@ class FullProtocolTest {
 
     @Test
     @Tag("slow")
-    void nothing_forbidden_happens_with_any_one_fault() throws Exception {
+    void invariants_hold_with_any_one_fault() throws Exception {
         search(List.of(new Configurations.Group("each contract, each fault alone", Configurations.singles())));
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nothing_forbidden_happens_with_any_two_faults() throws Exception {
+    void invariants_hold_with_any_two_faults() throws Exception {
         search(Configurations.groups());
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nothing_forbidden_happens_when_a_rejected_refund_is_sent_again_after_its_key_is_forgotten() throws Exception {
+    void invariants_hold_when_resending_after_key_expiry() throws Exception {
         search(Stream.of(Contract.values())
                 .map(contract -> new Configurations.Group(
                         contract + " sent again with",
@@ -49,7 +49,7 @@ class FullProtocolTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void no_counterexample_of_a_guard_occurs_while_the_guard_is_in_place() {
+    void guards_prevent_all_known_counterexamples() {
         for (Guard guard : Guard.values()) {
             if (guard.scenario.captured() == 0) {
                 SearchResult found = GuardSearch.searchWithAllGuards(guard);
@@ -85,7 +85,7 @@ class FullProtocolTest {
     }
 
     @Test
-    void two_refunds_of_one_payment_leave_each_other_alone() {
+    void two_refunds_of_one_payment_do_not_interfere() {
         for (int captured = 1; captured <= 2; captured++) {
             Setting setting = Scenario.two(captured, Fault.LOST_RESPONSE, Fault.LOST_REQUEST, Fault.WEBHOOK)
                     .setting();

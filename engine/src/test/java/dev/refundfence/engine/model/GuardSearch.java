@@ -1,27 +1,18 @@
 package dev.refundfence.engine.model;
 
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Searches the protocol without one of its guards. */
 final class GuardSearch {
     private static final int BOUND = 2_000_000;
 
-    private static final Map<Guard, SearchResult> COUNTEREXAMPLES = new EnumMap<>(Guard.class);
-
     private GuardSearch() {}
 
-    /** The result of {@link #searchWithout}, cached per guard. Not thread-safe. */
-    static SearchResult counterexample(Guard guard) {
-        return COUNTEREXAMPLES.computeIfAbsent(guard, GuardSearch::searchWithout);
-    }
-
     /** Searches for the shortest counterexample without the guard. A clean result means that there is none. */
-    private static SearchResult searchWithout(Guard guard) {
+    static SearchResult counterexample(Guard guard) {
         Setting setting = guard.scenario.setting().without(guard);
         if (guard.violation == Violation.STUCK) {
             PairModel pair = new PairModel(setting, guard.scenario.captured());

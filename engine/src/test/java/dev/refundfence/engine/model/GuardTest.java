@@ -26,7 +26,7 @@ class GuardTest {
 
     @ParameterizedTest
     @MethodSource("withCounterexample")
-    void each_guard_has_a_counterexample_without_it(Guard guard) {
+    void removing_required_guard_violates_invariant(Guard guard) {
         SearchResult found = GuardSearch.counterexample(guard);
         System.out.printf(
                 "model: without %-28s %s in %s at depth %d of %,d states%s%n",
@@ -44,7 +44,7 @@ class GuardTest {
     @MethodSource("notNeededForSafety")
     @Tag("long")
     @Tag("model")
-    void a_guard_that_is_kept_for_another_reason_is_not_needed_for_safety(Guard guard) {
+    void removing_optional_guard_is_safe(Guard guard) {
         List<Setting> settings = new ArrayList<>(Configurations.singles());
         settings.add(guard.scenario.setting());
         long states = 0;

@@ -91,7 +91,7 @@ final class OutflowScene {
             case UNREGISTERED -> {}
             case ANSWERED -> {
                 send();
-                store.answered(holder, NextAction.SEND, new ProviderOutcome.Succeeded("own-" + payment));
+                store.storeResponse(holder, NextAction.SEND, new ProviderOutcome.Succeeded("own-" + payment));
             }
             case LOOKING_UP -> {
                 take(Step.EXTERNAL_HINT, store.transactions);
@@ -100,18 +100,18 @@ final class OutflowScene {
             }
             case RELEASE_PROPOSED -> {
                 send();
-                store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
-                Fence asker = store.takenOver(holder);
+                store.rows.backdateSends(holder.jobId(), "2 HOUR");
+                Fence asker = store.takeOver(holder);
                 store.begin(asker, NextAction.RECONCILE);
-                store.toReview(asker);
+                store.moveToReview(asker);
                 // In bulk, even a small amount needs a second operator.
                 propose(Resolution.CONFIRM_NOTHING_MOVED, Resolutions.DecisionMode.BULK);
             }
             case TRANSFER_PROPOSED -> {
                 send();
-                store.answered(holder, NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
+                store.storeResponse(holder, NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
                 store.writes.write(holder);
-                store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
+                store.rows.backdateSends(holder.jobId(), "2 HOUR");
                 propose(Resolution.PAID_ANOTHER_WAY, Resolutions.DecisionMode.SINGLE);
             }
         }

@@ -99,7 +99,7 @@ final class RaceChecks {
                 && history.observations().stream().anyMatch(heard -> heard.outcome() instanceof Succeeded);
         if (job.getState().isClosed()) {
             assertThat(history.unread()).isEmpty();
-            assertThat(scene.store().standing(scene.job()).cases()).hasSize(unbooked ? 1 : 0);
+            assertThat(scene.store().reviewState(scene.job()).cases()).hasSize(unbooked ? 1 : 0);
         } else if (job.getClaimId() == null && (unbooked || !history.unread().isEmpty())) {
             assertThat(job.getNextRunAt()).isBeforeOrEqualTo(history.now());
             assertThat(job.getNextAction()).isEqualTo(NextAction.RECONCILE);

@@ -46,7 +46,7 @@ record RaceScene(
                 store.rows.job(job),
                 store.rows.attempts(job),
                 proposals,
-                store.standing(job).version());
+                store.reviewState(job).version());
     }
 
     long job() {

@@ -60,12 +60,12 @@ enum RaceStart {
     private long made(StoreFixture store) {
         return switch (this) {
             case READY -> store.accepted();
-            case GIVEN_BACK -> givenBack(store, store.held(), NextAction.SEND);
-            case HELD -> store.held().jobId();
-            case HELD_TOO_LONG -> leaseIsOver(store, store.held().jobId());
-            case SENDING -> store.sending().jobId();
-            case UNANSWERED -> givenBack(store, store.sending(), NextAction.RECONCILE);
-            case TAKEN_OVER -> store.takenOver(store.sending()).jobId();
+            case GIVEN_BACK -> givenBack(store, store.newClaim(), NextAction.SEND);
+            case HELD -> store.newClaim().jobId();
+            case HELD_TOO_LONG -> leaseIsOver(store, store.newClaim().jobId());
+            case SENDING -> store.newStartedSend().jobId();
+            case UNANSWERED -> givenBack(store, store.newStartedSend(), NextAction.RECONCILE);
+            case TAKEN_OVER -> store.takeOver(store.newStartedSend()).jobId();
             case LOOKING_UP -> lookingUp(store).jobId();
             case LOOKED_UP -> lookedUp(store);
             case LOOKED_UP_TOO_LONG -> leaseIsOver(store, lookedUp(store));
@@ -76,12 +76,13 @@ enum RaceStart {
             case RECLAIMED_TOO_LONG ->
                 leaseIsOver(
                         store, store.claimed(reopened(store, store.inReview())).jobId());
-            case REVIEW_UNSENT -> proposed(store, store.toReview(store.held())).jobId();
+            case REVIEW_UNSENT ->
+                proposed(store, store.moveToReview(store.newClaim())).jobId();
         };
     }
 
     private static long leaseIsOver(StoreFixture store, long job) {
-        store.rows.leaseIsOver(job);
+        store.rows.expireLease(job);
         return job;
     }
 
@@ -92,19 +93,19 @@ enum RaceStart {
     }
 
     private static Fence lookingUp(StoreFixture store) {
-        Fence fence = store.takenOver(store.sending());
+        Fence fence = store.takeOver(store.newStartedSend());
         store.begin(fence, NextAction.RECONCILE);
         return fence;
     }
 
     private static long lookedUp(StoreFixture store) {
         Fence fence = lookingUp(store);
-        store.answered(fence, NextAction.RECONCILE, new NotFound("by key"));
+        store.storeResponse(fence, NextAction.RECONCILE, new NotFound("by key"));
         return fence.jobId();
     }
 
     private static long neverSent(StoreFixture store) {
-        Fence fence = store.takenOver(store.held());
+        Fence fence = store.takeOver(store.newClaim());
         store.begin(fence, NextAction.RECONCILE);
         return givenBack(store, fence, NextAction.SEND);
     }

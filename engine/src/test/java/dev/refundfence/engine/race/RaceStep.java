@@ -1,7 +1,7 @@
 package dev.refundfence.engine.race;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.Decision;
@@ -49,7 +49,7 @@ enum RaceStep {
             case ResolutionResult.Rejected rejected ->
                 rejected.obstacle().name().toLowerCase(Locale.ROOT);
             case ResolutionResult.Applied applied -> applied.alreadyApplied() ? "already_applied" : "applied";
-            default -> AnswerWord.of(answer);
+            default -> ResultCode.of(answer);
         };
     }
 
@@ -76,7 +76,7 @@ enum RaceStep {
         Fence fence = RaceScene.fence(call);
         NextAction kind = RaceScene.kind(call);
         ProviderOutcome outcome = kind == NextAction.SEND ? StoreFixture.succeeded(fence) : new NotFound("by key");
-        return store.answered(fence, kind, outcome);
+        return store.storeResponse(fence, kind, outcome);
     }
 
     /** Who takes a step. */

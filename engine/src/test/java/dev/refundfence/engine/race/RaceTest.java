@@ -56,7 +56,7 @@ class RaceTest {
     @DisplayName("race:")
     @ParameterizedTest(name = "{0}")
     @MethodSource("table")
-    void two_steps_that_meet_end_as_declared_wherever_they_meet(RaceRow row) {
+    void concurrent_steps_produce_expected_result(RaceRow row) {
         assertAll(row.line(), Stream.of(RaceMeeting.values()).map(meeting -> () -> meet(row, meeting)));
     }
 
@@ -85,7 +85,7 @@ class RaceTest {
     }
 
     @Test
-    void every_pair_of_steps_stands_in_the_table_in_both_orders_and_once() {
+    void table_lists_every_ordered_pair_of_steps_once() {
         Map<List<RaceStep>, List<RaceManner>> pairs = table().collect(groupingBy(
                 row -> List.of(row.first().step(), row.second().step()), mapping(RaceRow::manner, toList())));
         for (RaceStep first : RaceStep.values()) {

@@ -46,7 +46,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void ordinary_work_and_a_second_instance_are_no_loss() {
+    void normal_work_and_second_instance_raise_no_alarm() {
         store.closedAsSucceeded();
         anotherInstance(store.pool).checkDatabase();
 
@@ -55,7 +55,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void detects_another_server() {
+    void detects_changed_database_server() {
         moveToAnotherServer();
 
         assertThat(causeAfterCheck()).isEqualTo(SERVER_CHANGED);
@@ -63,18 +63,18 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void election_is_no_server_change() {
+    void primary_election_is_not_server_change() {
         DataLossDetector member = anotherInstance(memberOfGroup("first bootstrap"));
         member.checkDatabase();
         moveToAnotherServer();
 
         member.checkDatabase();
 
-        assertThat(store.claim(store.accepted()).result()).isEqualTo(ClaimResult.Result.CLAIMED);
+        assertThat(store.claim(store.accepted()).result()).isEqualTo(ClaimResult.Status.CLAIMED);
     }
 
     @Test
-    void group_that_was_bootstrapped_again_is_another_server() {
+    void recreated_replication_group_counts_as_server_change() {
         anotherInstance(memberOfGroup("first bootstrap")).checkDatabase();
         moveToAnotherServer();
 
@@ -95,7 +95,7 @@ class DataLossDetectorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"DELETE FROM refund_transitions", "UPDATE refund_transitions SET at = at + INTERVAL 1 SECOND"})
-    void detects_a_missing_transition_although_the_heartbeat_is_intact(String restore) {
+    void detects_missing_transition_despite_intact_heartbeat(String restore) {
         store.accepted();
         store.asOwner(restore);
 
@@ -103,7 +103,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void failed_check_forgets_nothing() {
+    void failed_check_keeps_remembered_commits() {
         var database = new LossyDataSource(store.pool);
         DataLossDetector instance = anotherInstance(database.dataSource());
         instance.checkDatabase();
@@ -147,7 +147,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void detects_the_result_of_an_unknown_refund() {
+    void detects_workflow_result_for_unknown_refund() {
         RefundKey unknown = StoreFixture.request("lost-payment", 1_500).key();
 
         detector.checkWorkflowResults(
@@ -158,14 +158,14 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void detects_a_result_that_the_refund_never_had() {
+    void detects_workflow_result_missing_from_refund_history() {
         detector.checkWorkflowResults(List.of(paid(store.accepted())));
 
         assertThat(recovery.status().cause()).isEqualTo(RESULT_MISSING);
     }
 
     @Test
-    void refund_that_was_returned_after_its_result_is_no_loss() {
+    void return_after_workflow_result_is_not_data_loss() {
         detector.checkWorkflowResults(
                 List.of(paid(store.returned(store.closedAsSucceeded().jobId()))));
 
@@ -173,7 +173,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void only_a_proof_replaces_the_cause() {
+    void only_proven_data_loss_replaces_recovery_cause() {
         recovery.start(ANN);
         moveToAnotherServer();
         assertThat(causeAfterCheck()).isEqualTo(OPERATOR);

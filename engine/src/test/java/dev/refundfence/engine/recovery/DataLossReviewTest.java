@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.rules.Decision;
@@ -64,7 +64,7 @@ class DataLossReviewTest {
             long proposal = ((ResolutionResult.AwaitingApproval) proposed).id();
             assertUnsentInReview(each);
 
-            store.resolutions.approve(proposal, store.standing(each).effect(), "bob", DecisionMode.BULK);
+            store.resolutions.approve(proposal, store.reviewState(each).effect(), "bob", DecisionMode.BULK);
             assertPaidOnce(each);
         }
     }
@@ -72,7 +72,7 @@ class DataLossReviewTest {
     @Test
     void refund_held_for_approval_still_needs_its_approval() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(request, new Requester.Operator("ann"));
+        store.refundIntake.accept(request, new Requester.Operator("ann"));
         long held = store.rows.jobId(request.key());
         store.recoverFromDataLoss();
         assertUnsentInReview(held);
@@ -97,21 +97,21 @@ class DataLossReviewTest {
     }
 
     @Test
-    void running_refund_is_reviewed_in_place_of_its_send() {
+    void running_refund_moves_to_review_instead_of_sending() {
         store.claimed(job);
         store.recoverFromDataLoss();
         assertThat(fixture.state(job)).isEqualTo(RefundState.RUNNING);
 
-        store.rows.leaseIsOver(job);
+        store.rows.expireLease(job);
 
         assertUnsentInReview(job);
     }
 
     @Test
-    void top_up_does_not_send_a_refund_from_before_the_loss() {
+    void top_up_does_not_send_refund_predating_data_loss() {
         Fence fence = store.claimed(job);
         store.begin(fence, NextAction.SEND);
-        store.answered(fence, NextAction.SEND, new ProviderOutcome.Declined("low", INSUFFICIENT_BALANCE, false));
+        store.storeResponse(fence, NextAction.SEND, new ProviderOutcome.Declined("low", INSUFFICIENT_BALANCE, false));
         store.write(fence, new Decision.ManualReview(INSUFFICIENT_BALANCE, Decision.Explanation.because("low")));
         store.recoverFromDataLoss();
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(INSUFFICIENT_BALANCE);
@@ -124,7 +124,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void look_up_again_does_not_send() {
+    void repeated_lookup_does_not_send_refund() {
         store.recoverFromDataLoss();
 
         desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
@@ -134,7 +134,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void look_up_again_finds_a_lost_send() {
+    void repeated_lookup_finds_lost_send() {
         fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
         store.recoverFromDataLoss();
 
@@ -145,7 +145,7 @@ class DataLossReviewTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void refund_with_an_unread_webhook_is_looked_up_without_a_review(boolean isProof) {
+    void unprocessed_webhook_triggers_lookup_instead_of_review(boolean isProof) {
         ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
         Reports.deliver(store, store.rows.job(job).getProviderKey(), paid, isProof);
 
@@ -156,7 +156,7 @@ class DataLossReviewTest {
 
     @Test
     void pending_refund_needs_no_review() {
-        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Pending("pr-1", "processing"));
+        store.callAndWrite(store.claimed(job), NextAction.SEND, new ProviderOutcome.Pending("pr-1", "processing"));
 
         store.recoverFromDataLoss();
 
@@ -197,7 +197,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void cancel_from_before_the_loss_causes_no_review() {
+    void cancellation_before_data_loss_needs_no_review() {
         store.cancels.cancel(store.rows.key(job));
         store.recoverFromDataLoss();
 
@@ -205,7 +205,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void decision_from_before_a_second_loss_does_not_count() {
+    void second_data_loss_invalidates_earlier_decision() {
         store.recoverFromDataLoss();
         desk.apply(desk.proposal(job, SEND_AGAIN));
 
@@ -215,7 +215,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void both_owed_sends_a_refund_that_was_in_review_as_a_duplicate() {
+    void both_owed_decision_sends_possible_duplicate() {
         desk.outside(payment, 1_500, true);
         fixture.work(job);
         store.recoverFromDataLoss();
@@ -226,7 +226,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void both_owed_does_not_answer_the_data_loss_review() {
+    void both_owed_decision_does_not_end_data_loss_review() {
         store.recoverFromDataLoss();
         desk.outside(payment, 1_500, true);
 
@@ -237,16 +237,16 @@ class DataLossReviewTest {
     }
 
     @Test
-    void send_again_does_not_overrule_an_unrelated_stop() {
+    void send_again_decision_does_not_skip_other_checks() {
         // Overruled stops are only looked for once a worker has sent the refund to review.
-        store.toReview(store.claimed(job));
+        store.moveToReview(store.claimed(job));
         desk.apply(desk.proposal(job, SEND_AGAIN));
-        assertThat(sendWithUnexplainedRefunds()).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDS_UNEXPLAINED));
+        assertThat(sendWithUnexplainedRefunds()).satisfies(ResultCode.stoppedBy(StopReason.REFUNDS_UNEXPLAINED));
         store.recoverFromDataLoss();
 
         desk.apply(desk.proposal(job, SEND_AGAIN));
 
-        assertThat(sendWithUnexplainedRefunds()).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDS_UNEXPLAINED));
+        assertThat(sendWithUnexplainedRefunds()).satisfies(ResultCode.stoppedBy(StopReason.REFUNDS_UNEXPLAINED));
     }
 
     private BeginCallResult sendWithUnexplainedRefunds() {

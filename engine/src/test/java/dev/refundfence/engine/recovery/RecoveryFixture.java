@@ -25,7 +25,7 @@ final class RecoveryFixture implements AutoCloseable {
     void work(long job) {
         for (int step = 0; step < 5; step++) {
             if (store.rows.job(job).getNextRunAt() != null) {
-                store.rows.goesBy(job, "1 MINUTE");
+                store.rows.advanceTime(job, "1 MINUTE");
             }
             ClaimResult claim = store.claim(job);
             if (claim.fence() == null) {

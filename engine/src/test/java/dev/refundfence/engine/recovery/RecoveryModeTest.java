@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.dispatch.Admissions;
@@ -45,7 +45,7 @@ class RecoveryModeTest {
     private final ProviderControls controls = fixture.controls;
 
     @Test
-    void requests_are_accepted_and_sent_once_nothing_was_lost() {
+    void accepts_requests_and_sends_them_after_recovery() {
         recovery.start(ANN);
         long job = store.accepted();
 
@@ -60,16 +60,16 @@ class RecoveryModeTest {
     }
 
     @Test
-    void claim_from_before_begins_no_send() {
-        Fence fence = store.held();
+    void earlier_claim_cannot_start_send() {
+        Fence fence = store.newClaim();
 
         recovery.start(ANN);
 
-        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.PAUSED));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.PAUSED));
     }
 
     @Test
-    void sends_wait_on_a_new_server_before_any_check() {
+    void sends_wait_immediately_after_database_server_changes() {
         recovery.detector().checkDatabase();
         long job = store.accepted();
         store.rows.execute("UPDATE recovery_state SET server = 'the old server'");
@@ -84,8 +84,8 @@ class RecoveryModeTest {
 
     @Test
     void dispatcher_admits_only_lookups() {
-        long unanswered = store.sending().jobId();
-        store.rows.leaseIsOver(unanswered);
+        long unanswered = store.newStartedSend().jobId();
+        store.rows.expireLease(unanswered);
         store.accepted();
 
         recovery.start(ANN);
@@ -98,10 +98,10 @@ class RecoveryModeTest {
 
     @Test
     void lookups_webhooks_and_pauses_continue() {
-        Fence unanswered = store.sending();
+        Fence unanswered = store.newStartedSend();
         long job = unanswered.jobId();
         fixture.provider.payLostSend(store.rows.key(job), desk.paymentOf(job), 1_500);
-        store.rows.leaseIsOver(job);
+        store.rows.expireLease(job);
         long returned = store.closedAsSucceeded().jobId();
         recovery.start(ANN);
 
@@ -118,7 +118,7 @@ class RecoveryModeTest {
     void cancels_are_rejected() {
         long job = store.accepted();
         ValidRefundRequest atDesk = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(atDesk, new Requester.Operator("ann"));
+        store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         recovery.start(ANN);
 
         assertRejectedByMode(() -> store.cancels.cancel(store.rows.key(job)));
@@ -128,7 +128,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void decisions_are_rejected() {
+    void operator_decisions_are_rejected() {
         long job = desk.inReview();
         long proposal = desk.waiting(desk.proposal(job, Resolution.CONFIRM_NOTHING_MOVED));
         recovery.start(ANN);
@@ -153,16 +153,16 @@ class RecoveryModeTest {
 
     @ParameterizedTest
     @CsvSource({"false, MANUAL_REVIEW", "true, READY"})
-    void time_limits_restart_after_the_mode(boolean wasInRecoveryMode, RefundState expected) {
+    void time_limits_restart_after_recovery(boolean wasInRecoveryMode, RefundState expected) {
         long job = store.accepted();
-        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));
-        store.rows.goesBy(job, "25 HOUR");
+        store.callAndWrite(store.claimed(job), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));
+        store.rows.advanceTime(job, "25 HOUR");
         if (wasInRecoveryMode) {
             recovery.start(ANN);
             recovery.endWithNothingLost(ANN);
         }
 
-        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));
+        store.callAndWrite(store.claimed(job), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));
 
         assertThat(fixture.state(job)).isEqualTo(expected);
     }
@@ -197,7 +197,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void nothing_lost_is_rejected_after_a_missing_commit() {
+    void missing_commit_rejects_nothing_lost_command() {
         recovery.detector().checkDatabase();
         recovery.start(ANN);
         // No periodic check has seen this yet.
@@ -211,7 +211,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void nothing_lost_is_rejected_after_a_missing_result() {
+    void missing_workflow_result_rejects_nothing_lost_command() {
         recovery.detector()
                 .checkWorkflowResults(
                         List.of(new WorkflowResult(store.rows.key(store.accepted()), RefundState.SUCCEEDED)));

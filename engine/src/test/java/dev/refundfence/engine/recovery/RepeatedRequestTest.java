@@ -45,7 +45,7 @@ class RepeatedRequestTest {
             6000,   true,
             3000,   false,        10000
             """)
-    void is_booked_without_a_send(long paidMinor, boolean all, Long seenMinor) {
+    void is_recorded_as_paid_without_sending(long paidMinor, boolean all, Long seenMinor) {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, paidMinor), true);
 
         IntakeResult answer = repeat(all ? 0 : paidMinor, all, seenMinor);
@@ -56,15 +56,15 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void is_booked_although_another_refund_has_reserved_everything() {
-        store.acceptances.accept(StoreFixture.request(payment, 10_000));
+    void is_recorded_as_paid_despite_fully_reserved_balance() {
+        store.refundIntake.accept(StoreFixture.request(payment, 10_000));
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 3_000), true);
 
         assertBooked(repeat(3_000, false, null), 3_000);
     }
 
     @Test
-    void is_booked_without_a_second_approval() {
+    void is_recorded_as_paid_without_second_approval() {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 10_000), false);
         RefundIntake intake = StoreFixture.intake(
                 store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 100L));
@@ -73,14 +73,14 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void refund_under_another_key_does_not_count() {
+    void refund_under_another_key_is_not_matched() {
         Reports.deliver(store, "another-key", refund("re-1", payment, SUCCEEDED), true);
 
         assertExceedsBalance();
     }
 
     @Test
-    void refund_of_another_payment_does_not_count() {
+    void refund_of_another_payment_is_not_matched() {
         Reports.deliver(store, PROVIDER_KEY, refund("re-1", store.payment(), SUCCEEDED), true);
         Reports.prove(store, refund("re-2", payment, SUCCEEDED));
 
@@ -88,7 +88,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void failed_refund_does_not_count() {
+    void failed_refund_is_not_matched() {
         Reports.deliver(store, PROVIDER_KEY, refund("re-1", payment, FAILED), true);
         Reports.prove(store, refund("re-2", payment, SUCCEEDED));
 
@@ -100,7 +100,7 @@ class RepeatedRequestTest {
     }
 
     private IntakeResult repeat(long minor, boolean all, Long seenMinor) {
-        return store.acceptances.accept(new ValidRefundRequest(
+        return store.refundIntake.accept(new ValidRefundRequest(
                 KEY, payment, new Money(minor, "EUR"), ValidRefundRequest.Extras.NONE, null, all, seenMinor));
     }
 

@@ -87,9 +87,9 @@ class AuditLogTest {
         Approver approvals = new Approver(store.transactions);
         ValidRefundRequest owed = StoreFixture.request(store.payment(), 900);
         ValidRefundRequest mistaken = StoreFixture.request(store.payment(), 800);
-        store.acceptances.accept(owed, new Requester.Operator("ann"));
+        store.refundIntake.accept(owed, new Requester.Operator("ann"));
         approvals.approve(approvals.look(owed.key()), "bob");
-        store.acceptances.accept(mistaken, new Requester.Operator("ann"));
+        store.refundIntake.accept(mistaken, new Requester.Operator("ann"));
         approvals.reject(approvals.look(mistaken.key()), "not owed", "bob");
     }
 
@@ -122,9 +122,9 @@ class AuditLogTest {
         for (String operator : List.of("ann", "cy")) {
             store.rows.execute("UPDATE outbox_events SET event_id = 'e1', next_try_at = NULL, dead_at = UTC_TIMESTAMP()"
                     + " WHERE type = 'refund.succeeded' AND job_id = " + jobId);
-            events.retryDeadEvents(List.of("e1"), operator, "it is back");
+            events.retryUndeliverable(List.of("e1"), operator, "it is back");
         }
-        events.retryDeadEvents(List.of("e1"), "bob", "it is not dead");
+        events.retryUndeliverable(List.of("e1"), "bob", "it is not dead");
         store.rows.execute("DELETE FROM outbox_events");
     }
 
@@ -140,7 +140,7 @@ class AuditLogTest {
     }
 
     @Test
-    void every_action_of_a_person_is_listed_and_none_of_the_application() {
+    void lists_operator_actions_but_not_automatic_ones() {
         assertThat(lines(ALL))
                 .containsExactly(
                         "ann propose_resolution confirm_succeeded: seen there",
@@ -152,9 +152,9 @@ class AuditLogTest {
                         "bob approve_resolution send: ",
                         "ann request_refund null: null",
                         "bob reject_resolution send: not owed",
-                        "cy import_settlement ledger, may.csv: taken although it is empty",
+                        "cy import_settlement ledger, may.csv: imported despite this warning: it is empty",
                         "ann pause ledger: incident",
-                        "bob set_rate_limit ledger, 2.5 requests a second: slower",
+                        "bob set_rate_limit ledger, 2.5 requests per second: slower",
                         "bob resume ledger, paused by ann: incident: over",
                         "cy dismiss_orphan ledger, re_9000001: by hand",
                         "cy dismiss_orphan ledger, re_9000002: by hand",
@@ -167,7 +167,7 @@ class AuditLogTest {
     }
 
     @Test
-    void pages_of_one_lose_no_entry_that_shares_its_time() {
+    void pagination_keeps_entries_with_equal_timestamps() {
         List<Entry> paged = new ArrayList<>();
         PageCursor after = null;
         for (List<Entry> page = log.page(ALL, null, 1); !page.isEmpty(); page = log.page(ALL, after, 1)) {
@@ -178,7 +178,7 @@ class AuditLogTest {
     }
 
     @Test
-    void entries_are_filtered_by_person_action_refund_and_time() {
+    void filters_by_operator_action_refund_and_time() {
         List<Entry> all = log.page(ALL, null, 100);
         assertThat(lines(new Filter("bob", "resume", null, null, null)))
                 .containsExactly("bob resume ledger, paused by ann: incident: over");
@@ -198,14 +198,14 @@ class AuditLogTest {
     }
 
     @Test
-    void confirmation_shows_the_amount_that_it_books_and_its_evidence() {
+    void confirmation_entry_shows_amount_and_evidence() {
         Entry proposal = log.page(ALL, null, 100).getLast();
         assertThat(proposal.amount()).isEqualTo(new Money(1_400, "EUR"));
         assertThat(proposal.evidence()).isEqualTo("the dashboard");
     }
 
     @Test
-    void decision_about_a_payment_names_the_payment_and_its_own_amount() {
+    void payment_decision_shows_payment_and_amount() {
         assertThat(log.page(new Filter(null, "reject_resolution", null, null, null), null, 100))
                 .extracting(Entry::caller, Entry::operationKey, Entry::paymentId, Entry::amount)
                 .contains(tuple("shop", null, transferredFrom, new Money(700, "EUR")));

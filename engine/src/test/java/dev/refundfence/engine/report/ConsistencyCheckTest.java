@@ -36,7 +36,7 @@ class ConsistencyCheckTest {
     private final ConsistencyCheck books = new ConsistencyCheck(store.transactions);
 
     @Test
-    void books_of_open_and_closed_refunds_have_no_differences() {
+    void open_and_finished_refunds_show_no_differences() {
         completed();
         store.accepted();
         Fence failed = store.rejected();
@@ -45,7 +45,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void refunds_that_are_written_meanwhile_cause_no_difference() {
+    void concurrent_writes_cause_no_false_difference() {
         CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
             for (int i = 0; i < 10; i++) {
                 completed();
@@ -61,8 +61,8 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void balance_that_its_refunds_do_not_give_is_named() {
-        Fence fence = store.held();
+    void reports_balance_that_does_not_match_refunds() {
+        Fence fence = store.newClaim();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         store.rows.execute("UPDATE payments SET reserved_minor = 1 WHERE payment_id = '" + payment + "'");
         assertThat(books.findInconsistencies())
@@ -71,7 +71,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void false_excess_and_a_refund_without_its_payment_are_named() {
+    void reports_false_excess_and_refund_without_payment() {
         String payment = store.payment();
         store.accepted(payment);
         store.asOwner("UPDATE payments SET excess_minor = 7, caller = 'lost' WHERE payment_id = '" + payment + "'");
@@ -84,7 +84,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void booking_that_differs_from_its_success_is_named() {
+    void reports_recorded_amount_that_differs_from_success() {
         Fence fence = completed();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         store.asOwner("UPDATE outflows SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
@@ -96,7 +96,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void outflow_that_names_a_missing_refund_is_named() {
+    void reports_outflow_with_missing_refund() {
         long job = completed().jobId();
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id = " + job);
 
@@ -108,21 +108,21 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void open_case_is_counted_and_is_no_difference() {
+    void open_case_is_not_reported_as_difference() {
         long job = store.closedAsFailed().jobId();
         int before = books.countOpenCases();
 
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);
 
         assertThat(books.countOpenCases()).isEqualTo(before + 1);
         assertThat(books.findInconsistencies()).isEmpty();
     }
 
     @Test
-    void outdated_case_is_named_although_the_number_of_cases_is_right() {
+    void reports_outdated_case_even_if_count_matches() {
         long job = store.closedAsFailed().jobId();
         String payment = store.rows.job(job).getPaymentId();
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         String reverseDigest = "UPDATE cases SET digest = REVERSE(digest) WHERE payment_id = '" + payment + "'";
         store.asOwner(reverseDigest);
 
@@ -134,7 +134,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void payment_is_registered_once_and_a_late_repeat_does_not_lower_it() {
+    void repeated_registration_does_not_lower_payment_amount() {
         Payment payment = payment("pay-books", 10_000);
         assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegistrationResult.Registered.class);
         assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
@@ -156,7 +156,7 @@ class ConsistencyCheckTest {
     }
 
     private static Fence completed() {
-        Fence fence = store.sending();
+        Fence fence = store.newStartedSend();
         store.write(fence, new Decision.Complete("pr-" + fence.jobId()));
         return fence;
     }

@@ -45,7 +45,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void a_caller_is_told_once_of_its_own_refunds_that_have_ended() {
+    void caller_receives_each_own_outcome_once() {
         long paid = store.closedAsSucceeded().jobId();
         long failed = store.closedAsFailed().jobId();
         store.accepted();
@@ -60,7 +60,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void the_cursor_stays_a_minute_behind_because_a_transaction_may_still_insert_an_earlier_event() {
+    void cursor_lags_one_minute_for_late_commits() {
         String cursor = feed.after(StoreFixture.SHOP, cursorOfDaysAgo(1)).nextCursor();
 
         assertThat(PageCursor.parse(cursor.substring(cursor.indexOf('.') + 1)).sortTime())
@@ -68,7 +68,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void a_full_page_ends_between_events_of_the_same_time() {
+    void page_can_end_between_events_with_equal_timestamps() {
         long first = store.accepted();
         long last = store.accepted();
         Instant at = now().minus(Duration.ofHours(1));
@@ -87,7 +87,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void the_cursor_does_not_pass_an_event_whose_commit_is_stalled() {
+    void cursor_does_not_skip_stalled_commit() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofMinutes(5));
         String cursor = cursorOfDaysAgo(1);
@@ -103,7 +103,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void a_cursor_that_the_feed_cannot_continue_gives_a_gap_and_one_that_it_can() {
+    void unusable_cursor_reports_gap_and_returns_new_cursor() {
 
         assertThat(new String[] {null, epoch() + ".junk", cursorOfDaysAgo(30), cursorOfDaysAgo(-1)})
                 .allSatisfy(cursor -> {
@@ -115,7 +115,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void the_cursor_of_a_gap_does_not_pass_an_event_whose_commit_is_stalled() {
+    void cursor_after_gap_does_not_skip_stalled_commit() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofMinutes(5));
         try (Paused<Integer> stalled = Paused.at(
@@ -128,7 +128,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void after_a_data_loss_or_a_long_absence_the_feed_lists_what_it_still_has_since_the_old_cursor() {
+    void lists_remaining_events_after_gap() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofDays(2));
         store.transactions.write(sql -> insertReturn(sql, job, at));

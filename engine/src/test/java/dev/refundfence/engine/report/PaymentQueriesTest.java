@@ -15,7 +15,7 @@ class PaymentQueriesTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @Test
-    void details_sum_what_left_a_payment_and_are_found_only_under_its_caller() {
+    void only_owning_caller_sees_payment_totals() {
         String payment = store.payment();
         store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-1", 700L, false);
         store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-2", 50L, false);

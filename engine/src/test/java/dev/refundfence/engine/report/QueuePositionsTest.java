@@ -31,10 +31,10 @@ class QueuePositionsTest {
     }
 
     @Test
-    void only_due_refunds_of_the_same_lane_are_ahead() {
+    void position_counts_only_due_refunds_in_same_lane() {
         long bulk = store.accepted();
         store.asOwner("UPDATE refund_jobs SET bulk = TRUE, lane = 'bulk' WHERE id = " + bulk);
-        long claimed = store.held().jobId();
+        long claimed = store.newClaim().jobId();
         long later = store.accepted();
         store.rows.changeTime(later, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
         long first = store.accepted();
@@ -48,7 +48,7 @@ class QueuePositionsTest {
     }
 
     @Test
-    void expected_time_follows_from_the_place_and_the_rate_limit_unless_sends_are_paused() {
+    void estimates_send_time_from_position_and_rate_limit() {
         store.queueCopiesOf(store.accepted(), 8);
         long tenth = store.accepted();
         var controls = new ProviderControls(store.transactions);
@@ -66,7 +66,7 @@ class QueuePositionsTest {
 
     @Test
     @Tag("slow")
-    void counting_stops_far_back_without_reading_the_whole_backlog() {
+    void position_count_does_not_scan_whole_backlog() {
         long front = store.accepted();
         store.queueCopiesOf(front, 31_999);
         store.asOwner("ANALYZE TABLE refund_jobs");

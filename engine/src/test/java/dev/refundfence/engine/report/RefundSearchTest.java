@@ -135,12 +135,12 @@ class RefundSearchTest {
             999999999999999999999999      |
             1..,                          |
             """, quoteCharacter = '"')
-    void one_text_finds_a_refund_by_any_of_its_names_or_its_amount(String text, String key) {
+    void finds_refund_by_any_identifier_or_amount(String text, String key) {
         assertThat(keys(search.page(text(text), null, 10))).isEqualTo(key == null ? List.of() : List.of(key));
     }
 
     @Test
-    void payment_is_found_by_its_id_at_each_caller_and_at_its_provider() {
+    void finds_payment_by_caller_or_provider_id() {
         assertThat(search.paymentsMatchingText("pay-3"))
                 .hasSize(2)
                 .isEqualTo(search.paymentsMatchingText("3"))
@@ -173,7 +173,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void payments_of_an_amount_are_filtered_and_limited() {
+    void amount_search_applies_filter_and_limit() {
         assertThat(paymentsOfAmount(text("84.90"), 2)).isEqualTo("eur-new usd");
         assertThat(Stream.of(
                         new RefundFilter("84.90", Set.of(), "ledger", null, null, false, null, null, Ids.ANY),
@@ -191,7 +191,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void common_value_of_metadata_is_searched_a_window_at_a_time_and_no_match_is_lost() {
+    void windowed_metadata_search_misses_no_match() {
         List<String> found = new ArrayList<>();
         search.forEach(text("web"), match -> found.add(match.refund().operationKey()));
 
@@ -203,7 +203,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void neither_newer_nor_failed_refunds_of_a_payment_hide_one_of_the_same_amount() {
+    void amount_search_finds_older_refund_of_same_payment() {
         RefundQueries queries = new RefundQueries(store.transactions);
 
         assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-3", 200_003L, 1))
@@ -276,7 +276,7 @@ class RefundSearchTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("filters")
-    void pages_export_and_sums_have_each_match_once_and_in_order(RefundFilter filter, String condition) {
+    void pages_export_and_totals_include_each_match_once(RefundFilter filter, String condition) {
         String order =
                 filter.paidOnly() && filter.text() == null ? "booked_at DESC, id DESC" : "created_at DESC, id DESC";
         List<String> expected = store.transactions.read(
@@ -297,7 +297,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void quick_sums_are_whole_or_missing() {
+    void quick_totals_are_complete_or_omitted() {
         assertThat(search.sums(
                         new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY), true))
                 .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));

@@ -38,7 +38,7 @@ class StallsTest {
     }
 
     @Test
-    void refund_that_waits_for_no_known_reason_is_reported_after_two_minutes() {
+    void reports_unexplained_wait_after_two_minutes() {
         long refund = store.accepted();
         assertThat(causes()).isEmpty();
 
@@ -49,10 +49,10 @@ class StallsTest {
     }
 
     @Test
-    void backlog_stands_still_only_when_its_last_answered_send_is_two_minutes_old() {
+    void backlog_stalls_after_two_minutes_without_send_response() {
         store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 HOUR");
-        Fence sent = store.held();
-        store.conclude(sent, NextAction.SEND, StoreFixture.succeeded(sent));
+        Fence sent = store.newClaim();
+        store.callAndWrite(sent, NextAction.SEND, StoreFixture.succeeded(sent));
 
         assertThat(causes()).isEmpty();
         assertThat(stalls.check().queueWaits().get(StoreFixture.LEDGER)).isGreaterThan(Duration.ofHours(3));
@@ -62,16 +62,17 @@ class StallsTest {
     }
 
     @Test
-    void answered_lookups_and_failed_sends_do_not_hide_a_stall() {
+    void lookups_and_failed_sends_do_not_hide_stall() {
         overdue();
-        store.conclude(store.takenOver(store.sending()), NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
-        store.conclude(store.held(), NextAction.SEND, new ProviderOutcome.Unknown("HTTP 500"));
+        store.callAndWrite(
+                store.takeOver(store.newStartedSend()), NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
+        store.callAndWrite(store.newClaim(), NextAction.SEND, new ProviderOutcome.Unknown("HTTP 500"));
 
         assertThat(causes()).containsExactly(StallCause.PROVIDER_UNREACHABLE);
     }
 
     @Test
-    void most_fundamental_cause_is_named() {
+    void reports_root_cause() {
         long refund = overdue();
         store.rows.execute("UPDATE refund_jobs SET lane = 'admitted', wake_at = UTC_TIMESTAMP(6) + INTERVAL 1 MINUTE"
                 + " WHERE id = " + refund);
@@ -91,7 +92,7 @@ class StallsTest {
     }
 
     @Test
-    void pause_with_nothing_due_is_no_stall() {
+    void pause_without_due_refunds_is_not_stall() {
         store.closedAsFailed();
         store.inReview();
         store.rows.pauseSends("maintenance");
@@ -101,7 +102,7 @@ class StallsTest {
     }
 
     @Test
-    void retries_that_never_reach_the_provider_are_a_stall_although_nothing_is_long_due() {
+    void retries_that_never_reach_provider_count_as_stall() {
         long refund = acceptedLongAgo();
         var rejected = new ProviderOutcome.NotSent("connection refused");
         tryOnce(refund, NextAction.SEND, rejected);
@@ -115,7 +116,7 @@ class StallsTest {
     }
 
     @Test
-    void calls_that_time_out_are_a_stall() {
+    void timeouts_count_as_stall() {
         long refund = acceptedLongAgo();
         var silence = new ProviderOutcome.Unknown("read timed out");
         tryOnce(refund, NextAction.SEND, silence);
@@ -125,7 +126,7 @@ class StallsTest {
     }
 
     @Test
-    void refund_that_waits_for_its_own_payment_is_no_stall() {
+    void refund_blocked_by_its_payment_is_not_stall() {
         long refund = acceptedLongAgo();
         for (int i = 0; i < 3; i++) {
             tryOnce(refund, NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
@@ -136,7 +137,7 @@ class StallsTest {
     }
 
     @Test
-    void backlog_moves_while_its_refunds_stop_for_causes_of_their_own() {
+    void individually_blocked_refunds_do_not_stall_backlog() {
         overdue();
         tryOnce(store.accepted(), NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
         assertThat(causes()).isEmpty();
@@ -146,7 +147,7 @@ class StallsTest {
     }
 
     @Test
-    void unanswered_resends_are_a_stall_although_lookups_work_until_another_send_is_answered() {
+    void unanswered_resends_count_as_stall_despite_working_lookups() {
         long refund = acceptedLongAgo();
         for (int sends = 0; sends < 2; sends++) {
             assertThat(causes()).isEmpty();
@@ -159,8 +160,8 @@ class StallsTest {
         }
         assertThat(causes()).containsExactly(StallCause.PROVIDER_UNREACHABLE);
 
-        Fence sent = store.held();
-        store.conclude(sent, NextAction.SEND, StoreFixture.succeeded(sent));
+        Fence sent = store.newClaim();
+        store.callAndWrite(sent, NextAction.SEND, StoreFixture.succeeded(sent));
         store.asOwner("UPDATE provider_observations SET received_at = " + LONG_AGO);
         store.asOwner("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR");
         assertThat(causes()).isEmpty();
@@ -168,7 +169,7 @@ class StallsTest {
 
     @Test
     @Tag("slow")
-    void check_reads_neither_the_backlog_nor_history_and_finds_the_cause_behind_the_backlog() {
+    void finds_cause_without_scanning_backlog_or_history() {
         long front = overdue();
         store.queueCopiesOf(front, 20_000);
         store.rows.execute("UPDATE refund_jobs SET state = 'cancelled', next_run_at = NULL, closed_at = created_at"
@@ -209,7 +210,7 @@ class StallsTest {
     }
 
     private void tryOnce(long refund, NextAction kind, ProviderOutcome outcome) {
-        store.rows.isDue(refund);
-        store.conclude(store.claimed(refund), kind, outcome);
+        store.rows.makeDue(refund);
+        store.callAndWrite(store.claimed(refund), kind, outcome);
     }
 }

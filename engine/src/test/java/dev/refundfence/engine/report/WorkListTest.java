@@ -13,7 +13,7 @@ import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Requester;
@@ -34,7 +34,7 @@ class WorkListTest {
     private final WorkList work = new WorkList(store.transactions);
 
     @Test
-    void reviews_proposals_and_returns_are_listed_and_summed_by_cause() {
+    void groups_reviews_proposals_and_returns_by_cause() {
         store.closedAsSucceeded();
         long review = store.inReview().jobId();
         ExpectedVersion proposed = store.inReview();
@@ -57,11 +57,11 @@ class WorkListTest {
     }
 
     @Test
-    void sends_of_the_last_day_are_counted_by_hour_and_outcome() {
+    void counts_recent_sends_by_hour_and_outcome() {
         for (String call : List.of("0 succeeded", "0 unknown", "0 declined", "5 not_sent", "25 unknown")) {
             store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL %s HOUR, outcome = '%s'"
                             .formatted((Object[]) call.split(" "))
-                    + " WHERE job_id = " + store.sending().jobId());
+                    + " WHERE job_id = " + store.newStartedSend().jobId());
         }
 
         assertThat(new BacklogCounts(store.transactions).callsByHour())
@@ -71,7 +71,7 @@ class WorkListTest {
     }
 
     @Test
-    void a_return_is_handled_once_and_no_other_refund_is() {
+    void only_returned_refund_can_be_marked_handled_once() {
         long returned = store.returned(store.closedAsSucceeded().jobId());
         List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());
 
@@ -85,18 +85,18 @@ class WorkListTest {
     }
 
     @Test
-    void a_proposal_that_an_applied_one_replaced_waits_for_nobody() {
+    void superseded_proposal_is_not_listed() {
         long job = desk.failed();
         desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));
 
-        store.evidenceArrived(job, new Succeeded("pr-late"), true);
+        store.storeWebhook(job, new Succeeded("pr-late"), true);
 
         assertThat(work.totals()).extracting(WorkList.Total::cause).containsExactly("paid_twice");
     }
 
     @Test
-    void item_says_who_proposed_it_and_whether_other_money_left_its_payment() {
+    void item_shows_proposer_and_external_money() {
         ExpectedVersion proposed = store.inReview();
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
@@ -109,14 +109,14 @@ class WorkListTest {
         assertThat(items)
                 .filteredOn(item -> !store.resolutions
                         .reviewState(item.subject())
-                        .otherMoney()
-                        .equals(OtherMoney.NONE))
+                        .otherRefundTotals()
+                        .equals(OtherRefundTotals.NONE))
                 .extracting(OpenReview::id)
                 .containsExactly(withSibling);
     }
 
     @Test
-    void entries_of_payments_are_told_apart_by_who_proposed_them() {
+    void payment_entries_are_distinguished_by_proposer() {
         String ofAnn = withProposal("ann");
         String ofCleo = withProposal("cleo");
         desk.outside(store.payment(), 10_200, true);
@@ -146,8 +146,8 @@ class WorkListTest {
     }
 
     @Test
-    void request_that_waits_for_its_approval_was_begun_by_who_asked() {
-        store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), new Requester.Operator("ann"));
+    void approval_request_shows_its_requester() {
+        store.refundIntake.accept(StoreFixture.request(store.payment(), 1_500), new Requester.Operator("ann"));
         List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
 
         assertThat(begunBy("ann", items)).extracting(OpenReview::cause).containsExactly("held_approval");
@@ -155,14 +155,14 @@ class WorkListTest {
     }
 
     @Test
-    void an_unpaid_refund_is_listed_only_if_an_operator_asked_for_it_and_has_not_seen_its_end() {
+    void lists_operators_unpaid_refund_until_they_see_it() {
         desk.failed();
-        store.acceptances.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
+        store.refundIntake.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(cancelledByCaller, new Requester.Operator("ann"));
+        store.refundIntake.accept(cancelledByCaller, new Requester.Operator("ann"));
         store.cancels.cancel(cancelledByCaller.key());
         var rejected = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(rejected, new Requester.Operator("ann"));
+        store.refundIntake.accept(rejected, new Requester.Operator("ann"));
         store.transactions.write(sql -> {
             new UnclaimedRefund(LockedRefund.lock(sql, rejected.key()), "bob", "a mistake").reject();
             return true;

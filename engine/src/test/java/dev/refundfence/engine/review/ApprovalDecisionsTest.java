@@ -42,12 +42,12 @@ class ApprovalDecisionsTest {
 
     private RefundKey asked() {
         ValidRefundRequest request = StoreFixture.request(payment, 1_500);
-        store.acceptances.accept(request, new Requester.Operator("ann"));
+        store.refundIntake.accept(request, new Requester.Operator("ann"));
         return request.key();
     }
 
     @Test
-    void approving_needs_an_approver_and_rejecting_either_role() {
+    void approve_and_reject_require_their_roles() {
         Approver reviewers = withStaff(Map.of(
                 "ann", Set.of(OperatorPermissions.Role.REVIEWER), "bob", Set.of(OperatorPermissions.Role.REVIEWER)));
 
@@ -57,7 +57,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void request_of_someone_who_is_no_longer_a_reviewer_can_only_be_rejected() {
+    void former_reviewers_request_can_only_be_rejected() {
         Approver withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
         assertThat(withoutAnn.approve(shown, "bob")).isEqualTo("AUTHOR_REMOVED");
@@ -66,7 +66,7 @@ class ApprovalDecisionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refund", "request", "external refund", "transfer"})
-    void other_money_since_the_page_was_opened_must_be_seen_first(String money) {
+    void new_external_money_blocks_approval_from_stale_page(String money) {
         switch (money) {
             case "refund" -> store.accepted(payment);
             case "request" -> asked();
@@ -80,7 +80,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void other_money_stops_neither_a_rejection_nor_the_repetition_of_an_approval() {
+    void external_money_blocks_neither_rejection_nor_repeated_approval() {
         RefundKey second = asked();
         ReviewState seen = approvals.look(second);
         approvals.approve(seen, "bob");
@@ -91,7 +91,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_rejected() {
+    void concurrent_new_refund_invalidates_approval() {
         try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
             var approving = CompletableFuture.supplyAsync(() -> approvals.approve(shown, "bob"));
             Blocked.untilWaiting(store, approving);

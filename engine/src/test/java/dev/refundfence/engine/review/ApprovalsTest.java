@@ -11,17 +11,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
@@ -32,7 +32,7 @@ import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancellationResult;
-import dev.refundfence.refund.ClaimResult.Result;
+import dev.refundfence.refund.ClaimResult.Status;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -69,14 +69,14 @@ class ApprovalsTest {
         "100, EUR, ann, CLAIMED",
         "101, EUR, ann, HELD"
     })
-    void refund_waits_above_the_limit_of_its_currency_without_one_and_if_an_operator_asked(
-            long minor, String currency, String operator, Result result) {
+    void large_or_operator_requested_refund_awaits_approval(
+            long minor, String currency, String operator, Status result) {
         assertThat(store.claim(accepted(new Money(minor, currency), operator)).result())
                 .isEqualTo(result);
     }
 
     @Test
-    void refunds_of_one_payment_that_come_at_once_are_sent_unapproved_only_up_to_the_limit() {
+    void concurrent_refunds_share_payments_approval_limit() {
         String payment = store.payment();
         ValidRefundRequest second = StoreFixture.request(payment, 600);
         try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(StoreFixture.request(payment, 600)))) {
@@ -93,7 +93,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void refund_that_was_cancelled_or_needs_an_approval_uses_none_of_the_limit() {
+    void cancelled_or_unapproved_refund_uses_no_approval_limit() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest cancelled = StoreFixture.request(payment, 1_000);
         ValidRefundRequest next = StoreFixture.request(payment, 1_000);
@@ -102,11 +102,11 @@ class ApprovalsTest {
 
         intake.accept(next);
 
-        assertThat(store.claim(store.rows.jobId(next.key())).result()).isEqualTo(Result.CLAIMED);
+        assertThat(store.claim(store.rows.jobId(next.key())).result()).isEqualTo(Status.CLAIMED);
     }
 
     @Test
-    void operators_request_that_is_withdrawn_costs_the_caller_neither_its_key_nor_its_daily_limit() {
+    void cancelled_operator_request_frees_key_and_daily_limit() {
         RefundIntake limited =
                 StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
         String payment = store.payment();
@@ -121,7 +121,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void rejection_is_final_once_the_other_refund_is_approved_or_if_it_would_not_fit_anyway() {
+    void unapproved_refund_reserves_balance_only_provisionally() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
@@ -133,10 +133,10 @@ class ApprovalsTest {
     }
 
     @Test
-    void operators_request_uses_the_daily_limit_once_at_its_approval() {
+    void operator_request_counts_toward_daily_limit_at_approval() {
         assertThat(new Approver(store.transactions, dailyLimit(1_499), StoreFixture.STAFF).approve(shown, "bob"))
                 .isEqualTo("DAILY_LIMIT_EXCEEDED");
-        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(store.claim(job).result()).isEqualTo(Status.HELD);
 
         Approver limited = new Approver(store.transactions, dailyLimit(2_000), StoreFixture.STAFF);
         assertThat(limited.approve(shown, "bob")).isEqualTo("applied");
@@ -163,7 +163,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void waiting_refund_is_listed_and_counted_and_queued_only_to_get_a_workflow() {
+    void refund_awaiting_approval_is_listed_and_gets_workflow() {
         assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
                 .extracting(Reviews.OpenReview::id)
                 .containsExactly(job);
@@ -174,31 +174,32 @@ class ApprovalsTest {
     }
 
     @Test
-    void approver_sees_what_has_left_the_payment_elsewhere() {
+    void approver_sees_external_money_on_payment() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(approvals.look(key).otherMoney().externalMinor()).isEqualTo(700);
+        assertThat(approvals.look(key).otherRefundTotals().externalMinor()).isEqualTo(700);
     }
 
     @Test
-    void approver_sees_a_failed_refund_of_the_payment_once_it_is_reported_as_paid() {
+    void approver_sees_failed_refund_later_reported_successful() {
         long failed = store.closedAsFailed().jobId();
         RefundKey replacement = replacementOf(failed);
-        assertThat(approvals.look(replacement).otherMoney()).isEqualTo(OtherMoney.NONE);
+        assertThat(approvals.look(replacement).otherRefundTotals()).isEqualTo(OtherRefundTotals.NONE);
 
         ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
-        store.evidenceArrived(failed, paid, false);
+        store.storeWebhook(failed, paid, false);
 
-        assertThat(approvals.look(replacement).otherMoney().refundsMinor()).isEqualTo(1_500);
+        assertThat(approvals.look(replacement).otherRefundTotals().refundsMinor())
+                .isEqualTo(1_500);
     }
 
     @Test
-    void approver_sees_a_transfer_for_a_failed_refund_that_is_not_approved_yet() {
+    void approver_sees_unapproved_manual_payout() {
         ReviewFixture desk = new ReviewFixture(store);
         long failed = desk.failed();
         desk.waiting(desk.proposal(failed, PAID_ANOTHER_WAY));
 
-        assertThat(approvals.look(replacementOf(failed)).otherMoney().externalMinor())
+        assertThat(approvals.look(replacementOf(failed)).otherRefundTotals().externalMinor())
                 .isEqualTo(1_500);
     }
 
@@ -209,13 +210,13 @@ class ApprovalsTest {
     }
 
     @Test
-    void another_operator_approves_it_once_and_a_replay_does_nothing() {
+    void repeated_approval_has_no_effect() {
         assertThat(approvals.approve(shown, "ANN")).isEqualTo("SELF_APPROVAL");
         assertThat(store.resolutions.approve(shown.proposal(), "send 1.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);
         assertThat(approvals.approve(shown, "bob")).isEqualTo("applied");
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
-        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
+        store.callAndWrite(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("repeated");
         assertThat(store.rows.causes(job)).containsExactly("accepted", "claimed", "completed");
@@ -231,22 +232,22 @@ class ApprovalsTest {
                 "DELETE FROM review_resolutions",
                 "UPDATE operator_actions SET operator = 'eve'"
             })
-    void applications_user_can_change_neither_the_need_for_an_approval_nor_what_it_covers_nor_its_log(String change) {
+    void application_database_user_cannot_tamper_with_approvals(String change) {
         assertThatThrownBy(() -> store.rows.execute(change)).hasStackTraceContaining("denied");
     }
 
     @Test
-    void change_while_it_waits_is_proposed_anew() {
+    void change_before_approval_requires_new_proposal() {
         store.asOwner("UPDATE payments SET provider_payment_id = 'another'");
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
 
         assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
-        assertThat(store.claim(job).result()).isEqualTo(Result.CLAIMED);
+        assertThat(store.claim(job).result()).isEqualTo(Status.CLAIMED);
     }
 
     @Test
-    void it_is_listed_and_shown_as_a_proposal_whose_effect_names_the_other_money() {
+    void approval_request_shows_external_money() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
         assertThat(new WorkList(store.transactions).awaitingDecision("held_approval", null, null, 10))
@@ -254,7 +255,7 @@ class ApprovalsTest {
                 .containsExactly(shown.proposal());
         assertThat(store.resolutions.reviewState(new Subject.OfRefund(key)))
                 .extracting(ReviewState::proposal, ReviewState::effect)
-                .containsExactly(shown.proposal(), "send 15.00 EUR beside 7.00 EUR given back elsewhere");
+                .containsExactly(shown.proposal(), "send 15.00 EUR in addition to 7.00 EUR refunded elsewhere");
     }
 
     @ParameterizedTest
@@ -264,29 +265,29 @@ class ApprovalsTest {
                 "UPDATE refund_jobs SET currency = 'USD'",
                 "UPDATE payments SET provider_payment_id = 'another'"
             })
-    void change_voids_the_approval(String change) {
+    void change_to_refund_voids_approval(String change) {
         approvals.approve(shown, "bob");
 
         store.asOwner(change);
 
-        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(store.claim(job).result()).isEqualTo(Status.HELD);
         assertThat(approvals.approve(shown, "bob")).isEqualTo("repeated");
-        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(store.claim(job).result()).isEqualTo(Status.HELD);
         assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
     }
 
     @Test
-    void change_after_the_claim_begins_no_send() {
+    void change_after_claim_prevents_send() {
         approvals.approve(shown, "bob");
         Fence fence = store.claimed(job);
 
         store.asOwner("UPDATE refund_jobs SET amount_minor = 9000");
 
-        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.NOT_APPROVED));
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.NOT_APPROVED));
     }
 
     @Test
-    void approval_does_not_lift_the_hold_of_a_dispute() {
+    void approval_does_not_lift_dispute_hold() {
         store.rows.dispute(store.rows.job(job).getPaymentId());
 
         approvals.approve(shown, "bob");
@@ -307,29 +308,29 @@ class ApprovalsTest {
 
     @Test
     void refund_that_may_have_been_paid_cannot_be_rejected() {
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), true);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-1"), true);
 
         assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("TOO_EARLY");
     }
 
     @Test
-    void of_an_approval_and_a_rejection_at_once_one_counts() {
-        List<?> answers = Together.run(List.of(
-                Together.call(() -> approvals.approve(shown, "bob")),
-                Together.call(() -> approvals.reject(shown, "no", "cleo"))));
+    void only_one_of_concurrent_approval_and_rejection_wins() {
+        List<?> answers = Concurrently.run(List.of(
+                Concurrently.call(() -> approvals.approve(shown, "bob")),
+                Concurrently.call(() -> approvals.reject(shown, "no", "cleo"))));
 
         assertThat(answers).isIn(List.of("applied", "REVIEW_CHANGED"), List.of("REVIEW_CHANGED", "rejected"));
     }
 
     @Test
-    void caller_can_cancel_meanwhile() {
+    void caller_can_cancel_refund_awaiting_approval() {
         assertThat(store.cancels.cancel(key)).isInstanceOf(CancellationResult.Cancelled.class);
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
     }
 
     @Test
-    void preview_stores_nothing_and_answers_as_the_intake_does() {
+    void preview_matches_real_request_but_stores_nothing() {
         RefundIntake limited =
                 StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(12_000), Map.of());
         String first = store.payment();

@@ -23,19 +23,19 @@ class CasesTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     @Test
-    void money_that_left_while_the_refund_was_open_is_a_case_once_the_refund_succeeds() {
-        Fence fence = store.sending();
+    void external_refund_during_open_refund_opens_case() {
+        Fence fence = store.newStartedSend();
         desk.outside(desk.paymentOf(fence.jobId()), 1_000, true);
         assertThat(desk.reasons()).isEmpty();
 
-        store.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        store.storeResponse(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         store.writes.write(fence);
 
         assertThat(desk.reasons()).containsExactly("paid_twice");
     }
 
     @Test
-    void lost_dispute_after_the_payout_is_a_case() {
+    void chargeback_after_refund_opens_case() {
         String payment = desk.paymentOf(desk.succeeded());
         desk.outside(payment, 500, true);
         desk.dispute(payment, Dispute.Status.OPEN);
@@ -47,12 +47,12 @@ class CasesTest {
     }
 
     @Test
-    void booking_under_an_unproven_id_is_a_case_once_the_provider_names_another() {
+    void conflicting_provider_refund_id_opens_case() {
         long job = desk.inReview();
         desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("mistyped", null)));
         assertThat(desk.reasons()).isEmpty();
 
-        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), false);
+        store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), false);
 
         assertThat(desk.reasons()).containsExactly("recorded_refund_mismatch");
     }

@@ -83,7 +83,7 @@ class ChoicesTest {
         payment, hint     | confirm_outflow dismiss_outflow record_transfer move_payment*
         payment, exceeded | dismiss_outflow accept_difference* record_transfer move_payment*
         """)
-    void every_offered_choice_is_accepted_and_every_other_is_rejected_as_announced(String scene, String expected) {
+    void accepts_only_offered_choices(String scene, String expected) {
         Subject subject = subject(scene);
         ReviewState standing = store.resolutions.reviewState(subject);
         assertThat(standing.choices().stream().map(ChoicesTest::brief).collect(Collectors.joining(" ")))
@@ -172,14 +172,14 @@ class ChoicesTest {
     private long refund(String scene) {
         return switch (scene) {
             case "no answer" -> desk.inReview();
-            case "never sent" -> store.toReview(store.held()).jobId();
-            case "in flight" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "1 MINUTE"));
-            case "not looked up" -> store.toReview(store.sending()).jobId();
+            case "never sent" -> store.moveToReview(store.newClaim()).jobId();
+            case "in flight" -> after(desk.inReview(), job -> store.rows.backdateSends(job, "1 MINUTE"));
+            case "not looked up" -> store.moveToReview(store.newStartedSend()).jobId();
             case "lookup not begun" ->
-                store.toReview(store.takenOver(store.sending())).jobId();
+                store.moveToReview(store.takeOver(store.newStartedSend())).jobId();
             case "lookup failed" -> afterFailedLookup();
             case "flag cleared" -> after(desk.inReview(), job -> disputeWithoutFlag(desk.paymentOf(job)));
-            case "old key" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "23 HOUR"));
+            case "old key" -> after(desk.inReview(), job -> store.rows.backdateSends(job, "23 HOUR"));
             case "paid" -> desk.paidInReview(1_500);
             case "external" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, true));
             case "hinted external" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, false));
@@ -192,17 +192,17 @@ class ChoicesTest {
             case "failed" -> desk.failed();
             case "returned" -> store.returned(desk.succeeded());
             case "failed but paid" ->
-                after(desk.failed(), job -> store.evidenceArrived(job, new Succeeded("pr-" + job), true));
+                after(desk.failed(), job -> store.storeWebhook(job, new Succeeded("pr-" + job), true));
             case "failed, external" -> after(desk.failed(), job -> desk.outside(desk.paymentOf(job), 900, true));
             default -> throw new IllegalArgumentException(scene);
         };
     }
 
     private long afterFailedLookup() {
-        Fence asker = store.takenOver(store.sending());
+        Fence asker = store.takeOver(store.newStartedSend());
         store.begin(asker, NextAction.RECONCILE);
-        store.answered(asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("http_500"));
-        return store.toReview(asker).jobId();
+        store.storeResponse(asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("http_500"));
+        return store.moveToReview(asker).jobId();
     }
 
     private void disputeWithoutFlag(String payment) {

@@ -49,7 +49,7 @@ class MovePaymentTest {
     private final String payment = store.payment();
 
     @Test
-    void two_operators_move_it_once_with_what_has_left_it_and_only_its_new_owner_can_refund_it() {
+    void moved_payment_keeps_balance_and_changes_owner() {
         desk.outside(payment, 3_000, true);
         long move = desk.waiting(move());
         assertThat(desk.standing(payment).effect()).isEqualTo("move 100.00 EUR to outlet");
@@ -74,7 +74,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void disputes_go_with_it_and_it_can_be_moved_back() {
+    void disputes_move_with_payment_both_ways() {
         desk.dispute(payment, Dispute.Status.OPEN);
         desk.apply(move());
         assertThat(stored(OUTLET).disputed()).isTrue();
@@ -90,7 +90,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void refund_that_comes_before_the_approval_stops_the_move_until_it_is_cancelled() {
+    void new_refund_blocks_move_until_cancelled() {
         long move = desk.waiting(move());
         long refund = store.accepted(payment);
         assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.NOT_APPLICABLE);
@@ -102,7 +102,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void it_stays_after_a_send_even_a_rejected_one_and_after_a_transfer() {
+    void cannot_move_after_send_or_manual_payout() {
         String sent = desk.paymentOf(desk.failed());
         desk.apply(desk.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 700L, null, null, null, null)));
 
@@ -113,7 +113,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void it_replaces_no_payment_of_the_other_caller() {
+    void move_cannot_overwrite_existing_payment() {
         long move = desk.waiting(move());
         var other = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "other-debit");
         store.paymentIntake.register(new Payment(OUTLET, payment, other, new Money(500, "EUR")));
@@ -133,7 +133,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void waiting_line_is_not_paid_after_the_move() {
+    void waiting_line_is_not_refunded_after_move() {
         long batch = batches.approved(List.of(line(1_500L)));
 
         desk.apply(move());
@@ -144,7 +144,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void later_line_for_all_is_rejected_and_not_skipped_as_refunded() {
+    void rejects_full_refund_line_after_move() {
         desk.apply(move());
 
         assertThat(batches.lines(batches.checked(BatchFixture.ANN, List.of(line(null)))))
@@ -165,7 +165,7 @@ class MovePaymentTest {
     }
 
     private IntakeResult ask(Caller caller) {
-        return store.acceptances.accept(new ValidRefundRequest(
+        return store.refundIntake.accept(new ValidRefundRequest(
                 keyOf(caller), payment, new Money(1_000, "EUR"), ValidRefundRequest.Extras.NONE));
     }
 

@@ -52,32 +52,32 @@ public class PaidAnotherWayTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MANUAL_REVIEW", "FAILED", "RETURNED"})
-    void amount_is_booked_once_and_the_refund_can_never_be_sent(RefundState from) {
+    void manual_payout_counts_once_and_prevents_sending(RefundState from) {
         long job = paid(store, from);
 
-        assertThat(store.standing(job).choices()).isEmpty();
-        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLOSED);
+        assertThat(store.reviewState(job).choices()).isEmpty();
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Status.CLOSED);
         assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(8_500);
         assertThat(desk.reasons()).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"MANUAL_REVIEW", "FAILED", "RETURNED"})
-    void late_success_counts_from_its_hint_on_and_is_a_case_once_it_is_proven(RefundState from) {
+    void late_success_opens_case_once_confirmed(RefundState from) {
         long job = paid(store, from);
 
-        store.evidenceArrived(job, new Succeeded("pr-late"), false);
+        store.storeWebhook(job, new Succeeded("pr-late"), false);
         assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(7_000);
 
-        store.evidenceArrived(job, new Succeeded("pr-late"), true);
+        store.storeWebhook(job, new Succeeded("pr-late"), true);
         assertThat(desk.reasons()).containsExactly("paid_twice");
         assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("paid_twice", 1L);
     }
 
     @Test
-    void late_success_can_be_booked_beside_the_transfer_and_stays_a_case_until_it_is_accepted() {
+    void late_success_and_manual_payout_are_both_recorded() {
         long job = paid(store, RefundState.MANUAL_REVIEW);
-        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
         desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
 
@@ -86,15 +86,15 @@ public class PaidAnotherWayTest {
         assertThat(desk.reasons()).containsExactly("paid_twice");
 
         Details difference =
-                ProposalDetails.ofCase(store.standing(job).cases().getFirst().id());
+                ProposalDetails.ofCase(store.reviewState(job).cases().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), ACCEPT_DIFFERENCE, difference));
         assertThat(desk.reasons()).isEmpty();
     }
 
     @Test
-    void it_is_rejected_for_a_refund_that_was_never_owed() {
+    void cancelled_or_rejected_refund_allows_no_manual_payout() {
         ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
-        store.acceptances.accept(tooMuch);
+        store.refundIntake.accept(tooMuch);
         long cancelled = store.accepted();
         store.cancels.cancel(store.rows.key(cancelled));
 
@@ -104,10 +104,10 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void open_retry_stops_it_until_both_are_owed() {
+    void open_retry_blocks_payout_unless_both_are_owed() {
         long job = desk.failed();
         long later = store.accepted(desk.paymentOf(job));
-        assertThat(store.standing(job).external().openRefunds())
+        assertThat(store.reviewState(job).external().openRefunds())
                 .containsExactly(store.rows.job(later).getOperationKey());
         assertThat(obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY)))).isEqualTo(Obstacle.MAY_BE_PAID);
 
@@ -118,7 +118,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void transfer_that_is_proposed_again_counts_once() {
+    void repeated_payout_proposal_counts_once() {
         long job = desk.failed();
         store.resolutions.reject(desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY)), "no evidence", "bob");
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
@@ -130,11 +130,11 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void unapproved_transfer_stops_the_send_until_two_people_dismiss_it() {
-        long job = store.toReview(store.held()).jobId();
+    void unapproved_payout_blocks_send_until_dismissed() {
+        long job = store.moveToReview(store.newClaim()).jobId();
         desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
-        store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
+        store.callAndWrite(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
 
         Fence send = store.claimed(job);
         assertThat(store.begin(send, NextAction.SEND))
@@ -144,30 +144,30 @@ public class PaidAnotherWayTest {
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
         Details transfer = ProposalDetails.ofOutflow(
-                store.standing(job).outflows().getFirst().id());
+                store.reviewState(job).outflows().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, transfer));
-        store.rows.isDue(job);
+        store.rows.makeDue(job);
         assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
-    void unapproved_transfer_stays_listed_beside_a_late_success() {
+    void unapproved_payout_stays_listed_after_late_success() {
         long job = desk.failed();
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
 
-        store.evidenceArrived(job, new Succeeded("pr-late"), true);
+        store.storeWebhook(job, new Succeeded("pr-late"), true);
 
         assertThat(desk.reasons()).containsExactlyInAnyOrder("transfer_unapproved", "succeeded_after_failed");
         assertThat(obstacle(store.approve(id, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
     }
 
     @Test
-    void pending_payout_forbids_a_transfer() {
-        Fence fence = store.sending();
-        store.answered(fence, NextAction.SEND, new ProviderOutcome.Pending("pr-other", "processing"));
+    void pending_refund_blocks_manual_payout() {
+        Fence fence = store.newStartedSend();
+        store.storeResponse(fence, NextAction.SEND, new ProviderOutcome.Pending("pr-other", "processing"));
         store.writes.write(fence);
-        store.rows.isDue(fence.jobId());
-        long job = store.toReview(store.claimed(fence.jobId())).jobId();
+        store.rows.makeDue(fence.jobId());
+        long job = store.moveToReview(store.claimed(fence.jobId())).jobId();
 
         assertThat(obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY)))).isEqualTo(Obstacle.PAYOUT_RECORDED);
     }

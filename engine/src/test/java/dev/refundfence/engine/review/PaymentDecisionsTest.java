@@ -34,7 +34,7 @@ class PaymentDecisionsTest {
     private final String payment = store.payment();
 
     @Test
-    void hint_counts_until_two_operators_dismiss_it() {
+    void unconfirmed_refund_counts_until_two_operators_dismiss_it() {
         Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
@@ -47,7 +47,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void dismissed_outflow_can_be_confirmed_again_but_only_once() {
+    void dismissed_refund_can_be_confirmed_again_once() {
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 700, true));
         desk.outside(payment, 100, false);
         desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
@@ -60,7 +60,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void outflow_or_case_of_another_payment_is_rejected() {
+    void rejects_outflow_or_case_of_another_payment() {
         String other = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
         Details itsCase =
@@ -75,10 +75,10 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void dismissing_what_paid_a_succeeded_refund_returns_it() {
+    void dismissing_provider_refund_marks_refund_returned() {
         long job = desk.succeeded();
         Details booked = ProposalDetails.ofOutflow(
-                store.standing(job).outflows().getFirst().id());
+                store.reviewState(job).outflows().getFirst().id());
 
         ResolutionResult answer = store.decide(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, booked));
 
@@ -89,7 +89,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void accepted_difference_is_off_the_list_until_its_facts_change() {
+    void accepted_difference_is_hidden_until_facts_change() {
         desk.outside(payment, 10_200, true);
         assertThat(desk.reasons()).containsExactly("exceeds_captured");
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
@@ -106,7 +106,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void recorded_transfer_counts_from_its_proposal_on_and_only_once() {
+    void manual_payout_counts_once_from_proposal_onward() {
         long id = desk.waiting(transfer());
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
@@ -118,7 +118,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void rejected_transfer_counts_until_two_operators_dismiss_it_and_cannot_be_accepted() {
+    void rejected_payout_counts_until_two_operators_dismiss_it() {
         store.resolutions.reject(desk.waiting(transfer()), "it was never made", "bob");
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(obstacle(desk.propose(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()))))
@@ -132,7 +132,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void new_outflow_voids_a_proposal_about_the_payment() {
+    void new_outflow_voids_payment_proposal() {
         desk.outside(payment, 10_200, true);
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
 
@@ -142,7 +142,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void proposal_about_a_case_that_is_gone_can_be_rejected() {
+    void proposal_for_closed_case_can_be_rejected() {
         desk.outside(payment, 10_200, true);
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
         desk.outside(payment, 100, true);

@@ -15,8 +15,8 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
@@ -74,7 +74,7 @@ class ProposalsTest {
     }
 
     @Test
-    void proposal_changes_nothing_until_another_operator_approves_its_effect() {
+    void proposal_takes_effect_only_after_second_approval() {
         RefundJobsRecord before = store.rows.job(job);
         long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
 
@@ -82,16 +82,16 @@ class ProposalsTest {
         assertThat(obstacle(store.resolutions.approve(id, "book 1.50 EUR", "bob", DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(store.rows.job(job)).isEqualTo(before);
-        assertThat(store.standing(job).outflows()).isEmpty();
-        assertThat(store.standing(job).proposal()).isEqualTo(id);
+        assertThat(store.reviewState(job).outflows()).isEmpty();
+        assertThat(store.reviewState(job).proposal()).isEqualTo(id);
 
         assertThat(store.resolutions.approve(id, "book 15.00 EUR", "bob", DecisionMode.SINGLE))
                 .isEqualTo(new Applied(id, false));
-        assertThat(store.standing(job).proposal()).isNull();
+        assertThat(store.reviewState(job).proposal()).isNull();
     }
 
     @Test
-    void repeated_proposal_gets_the_answer_of_the_first() {
+    void repeated_proposal_returns_first_result() {
         Proposal proposal = desk.proposal(job, CONFIRM_SUCCEEDED);
         long id = desk.waiting(proposal);
         assertThat(desk.propose(proposal)).isEqualTo(new AwaitingApproval(id));
@@ -103,10 +103,10 @@ class ProposalsTest {
     }
 
     @Test
-    void twelve_approvals_at_the_same_time_book_once() {
+    void concurrent_approvals_apply_once() {
         long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
 
-        List<Object> answers = Together.run(Collections.nCopies(12, () -> store.approve(id, "bob")));
+        List<Object> answers = Concurrently.run(Collections.nCopies(12, () -> store.approve(id, "bob")));
 
         assertThat(answers).containsOnly(new Applied(id, false), new Applied(id, true));
         assertThat(answers).containsOnlyOnce(new Applied(id, false));
@@ -135,7 +135,7 @@ class ProposalsTest {
     }
 
     @Test
-    void proposal_of_someone_who_is_no_longer_a_reviewer_is_void() {
+    void former_reviewers_proposal_is_void() {
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
         Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
@@ -144,13 +144,13 @@ class ProposalsTest {
     }
 
     @Test
-    void a_refund_that_stays_pending_where_there_is_no_lookup_is_released_by_one_decision_of_two_operators() {
-        Fence sent = store.sending();
-        store.answered(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
+    void two_operators_can_fail_pending_refund_without_lookup() {
+        Fence sent = store.newStartedSend();
+        store.storeResponse(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
         store.write(
                 sent,
                 new Decision.ManualReview(ReviewReason.PENDING_TOO_LONG, Decision.Explanation.because("no webhook")));
-        store.rows.sendsWereBegun(sent.jobId(), "2 HOUR");
+        store.rows.backdateSends(sent.jobId(), "2 HOUR");
         Proposal release = desk.proposal(sent.jobId(), CONFIRM_NOTHING_MOVED);
         Resolutions blind = withoutLookup();
 
@@ -177,7 +177,7 @@ class ProposalsTest {
     }
 
     @Test
-    void in_bulk_only_a_lookup_is_decided_alone() {
+    void only_lookups_skip_approval_in_bulk() {
         assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
@@ -190,8 +190,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @CsvSource({"CONFIRM_SUCCEEDED, book 15.00 EUR", "PAID_ANOTHER_WAY, close 15.00 EUR"})
-    void what_rests_on_one_refunds_facts_is_neither_proposed_nor_approved_in_bulk(
-            Resolution resolution, String effect) {
+    void refund_specific_decisions_are_not_allowed_in_bulk(Resolution resolution, String effect) {
         Proposal proposal = desk.proposal(job, resolution);
 
         assertThat(obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
@@ -201,7 +200,7 @@ class ProposalsTest {
     }
 
     @Test
-    void bulk_books_only_the_proven_payout() {
+    void bulk_decision_records_only_confirmed_refunds() {
         long proven = desk.provenWrongAmount(1_400);
         long unproven = desk.wrongAmount(1_400);
 
@@ -221,7 +220,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void already_paid_is_not_decided_in_bulk_beside_another_refund(boolean isOtherClosed) {
+    void bulk_already_paid_excludes_payments_with_other_refunds(boolean isOtherClosed) {
         long other = desk.inReview(desk.paymentOf(job));
         desk.outside(desk.paymentOf(job), 1_500, true);
         if (isOtherClosed) {
@@ -243,7 +242,7 @@ class ProposalsTest {
         assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new ProposalRejected(id));
         assertThat(obstacle(store.approve(id, "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(obstacle(desk.propose(proposal))).isEqualTo(Obstacle.REVIEW_CHANGED);
-        assertThat(store.standing(job).proposal()).isNull();
+        assertThat(store.reviewState(job).proposal()).isNull();
         assertThat(desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED))).isNotEqualTo(id);
     }
 
@@ -258,14 +257,14 @@ class ProposalsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"new refund", "evidence", "new attempt", "external refund", "dispute", "proposal", "decision"})
-    void change_voids_the_page_that_was_open_and_the_proposal_that_waited(String change) {
+    void change_voids_open_page_and_waiting_proposal(String change) {
         long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
         Proposal fromOpenPage = desk.proposal(job, LOOK_UP_AGAIN);
 
         switch (change) {
             case "new refund" -> store.accepted(desk.paymentOf(job));
-            case "evidence" -> store.evidenceArrived(job, new ProviderOutcome.NotFound("by key"), true);
-            case "new attempt" -> store.toReview(store.claimed(store.reopened(job)));
+            case "evidence" -> store.storeWebhook(job, new ProviderOutcome.NotFound("by key"), true);
+            case "new attempt" -> store.moveToReview(store.claimed(store.reopened(job)));
             case "external refund" -> desk.outside(desk.paymentOf(job), 100, false);
             case "dispute" -> store.rows.dispute(desk.paymentOf(job));
             case "proposal" -> desk.waiting(desk.proposal(subject, SEND_AGAIN, Details.NONE, "cleo"));
@@ -273,7 +272,7 @@ class ProposalsTest {
         }
 
         RefundJobsRecord before = store.rows.job(job);
-        assertThat(Stream.ofNullable(store.standing(job).proposal())).doesNotContain(waiting);
+        assertThat(Stream.ofNullable(store.reviewState(job).proposal())).doesNotContain(waiting);
         assertThat(obstacle(desk.propose(fromOpenPage))).isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(store.rows.job(job)).isEqualTo(before);
@@ -281,7 +280,7 @@ class ProposalsTest {
     }
 
     @Test
-    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_rejected() {
+    void concurrent_new_refund_invalidates_approval() {
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         String payment = desk.paymentOf(job);
 
@@ -294,7 +293,7 @@ class ProposalsTest {
     }
 
     @Test
-    void version_of_one_refund_decides_no_other() {
+    void rejects_version_of_another_refund() {
         Proposal mine = desk.proposal(job, LOOK_UP_AGAIN);
         Subject other = new Subject.OfRefund(store.rows.key(desk.inReview()));
 
@@ -322,7 +321,7 @@ class ProposalsTest {
     }
 
     @Test
-    void nothing_is_offered_or_decided_for_a_provider_that_is_not_configured() {
+    void unconfigured_provider_allows_no_decisions() {
         Resolutions elsewhere = new Resolutions(
                 store.transactions,
                 provider -> null,

@@ -45,7 +45,7 @@ class ResolutionsTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     @Test
-    void confirmed_success_books_its_outflow_and_tells_the_caller() {
+    void confirming_success_records_refund_and_notifies_caller() {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
@@ -56,7 +56,7 @@ class ResolutionsTest {
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.events(job)).endsWith("refund.manual_review", "refund.succeeded");
         assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann, approved by bob");
-        assertThat(store.standing(job).outflows())
+        assertThat(store.reviewState(job).outflows())
                 .as("an id that only operators have named is looked up")
                 .extracting(
                         entry -> entry.outflow().state(),
@@ -65,7 +65,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void success_over_another_amount_publishes_what_moved() {
+    void success_event_reports_actual_amount() {
         long job = desk.inReview();
 
         desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_000L)));
@@ -80,7 +80,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void booking_must_name_the_amount_that_the_provider_has_proven() {
+    void decision_must_match_amount_confirmed_by_provider() {
         long job = desk.paidInReview(1_400);
 
         assertThat(Stream.of(null, 1_500L, 1_399L))
@@ -93,7 +93,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void provider_refund_of_another_refund_or_payment_books_nothing() {
+    void rejects_provider_refund_that_belongs_elsewhere() {
         String other = store.payment();
         desk.outside(other, 1_500, true);
         long job = desk.inReview();
@@ -109,7 +109,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void id_that_another_refund_has_got_since_the_proposal_is_rejected_at_the_approval() {
+    void approval_fails_if_provider_refund_id_was_taken() {
         long job = desk.inReview();
         long other = desk.inReview();
         long waiting =
@@ -120,7 +120,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void confirmed_that_nothing_moved_fails_the_refund_and_gives_its_amount_back() {
+    void confirming_failure_releases_reserved_amount() {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
@@ -134,7 +134,7 @@ class ResolutionsTest {
 
     @ParameterizedTest
     @CsvSource({"LOOK_UP_AGAIN, reconcile", "SEND_AGAIN, send"})
-    void look_up_again_and_send_again_are_due_at_once_and_keep_the_reservation(Resolution resolution, String action) {
+    void lookup_and_resend_run_immediately_and_keep_reservation(Resolution resolution, String action) {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, resolution));
@@ -144,15 +144,15 @@ class ResolutionsTest {
                 .as("what callers read")
                 .isEqualTo("reviewed: " + resolution.word());
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
-        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Result.CLAIMED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimResult.Status.CLAIMED);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"CONFIRM_SUCCEEDED", "SEND_AGAIN"})
-    void as_long_as_a_send_may_still_be_carried_out_it_is_too_early_at_proposal_and_at_approval(Resolution resolution) {
+    void rejects_decision_while_send_may_still_execute(Resolution resolution) {
         long job = desk.inReview();
         long waiting = desk.waiting(desk.proposal(job, resolution));
-        store.rows.sendsWereBegun(job, "50 MINUTE");
+        store.rows.backdateSends(job, "50 MINUTE");
 
         Rejected early = (Rejected) desk.propose(desk.proposal(job, resolution));
 
@@ -163,20 +163,20 @@ class ResolutionsTest {
     }
 
     @Test
-    void send_again_is_rejected_at_its_approval_once_the_provider_may_have_forgotten_the_key() {
+    void rejects_resend_approval_after_key_may_have_expired() {
         long job = desk.inReview();
         long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
-        store.rows.sendsWereBegun(job, "23 HOUR");
+        store.rows.backdateSends(job, "23 HOUR");
 
         assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.PROVIDER_KEY_EXPIRED);
     }
 
     @Test
-    void old_key_does_not_matter_where_no_send_can_have_arrived() {
-        Fence fence = store.sending();
-        store.endedWithoutResponse(fence, new ProviderOutcome.NotSent("connection refused"));
-        long job = store.toReview(fence).jobId();
-        store.rows.sendsWereBegun(job, "23 HOUR");
+    void old_key_allows_resend_if_nothing_reached_provider() {
+        Fence fence = store.newStartedSend();
+        store.storeResultWithoutResponse(fence, new ProviderOutcome.NotSent("connection refused"));
+        long job = store.moveToReview(fence).jobId();
+        store.rows.backdateSends(job, "23 HOUR");
 
         assertThat(store.decide(desk.proposal(job, SEND_AGAIN))).isInstanceOf(Applied.class);
     }
@@ -200,11 +200,11 @@ class ResolutionsTest {
     }
 
     @Test
-    void already_paid_can_be_undone_after_its_money_is_dismissed() {
+    void already_paid_can_be_undone_after_dismissal() {
         long job = possibleDuplicate();
         String payment = desk.paymentOf(job);
         Details external = ProposalDetails.ofOutflow(
-                store.standing(job).external().outflows().getFirst().id());
+                store.reviewState(job).external().outflows().getFirst().id());
 
         desk.apply(desk.proposal(job, ALREADY_PAID));
 
@@ -221,7 +221,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void already_paid_needs_confirmed_money() {
+    void already_paid_requires_confirmed_external_money() {
         long job = desk.failed();
         desk.outside(desk.paymentOf(job), 1_500, false);
 
@@ -231,10 +231,10 @@ class ResolutionsTest {
     @ParameterizedTest
     @CsvSource({
         "CONFIRM_SUCCEEDED, , confirm_succeeded needs provider_refund_id",
-        "SEND_AGAIN, pr-1, send_again does not take provider_refund_id",
-        "RECORD_TRANSFER, , resolution: record_transfer is about a payment"
+        "SEND_AGAIN, pr-1, send_again does not accept provider_refund_id",
+        "RECORD_TRANSFER, , resolution: record_transfer applies only to a payment"
     })
-    void proposal_with_the_wrong_details_names_the_field(Resolution resolution, String id, String message) {
+    void invalid_proposal_error_identifies_field(Resolution resolution, String id, String message) {
         long job = store.accepted();
 
         assertThatThrownBy(() -> store.proposal(job, resolution, Details.forConfirmSucceeded(id, null)))

@@ -56,12 +56,12 @@ public record ReviewFixture(StoreFixture store) {
     public long paidInReview(long minor) {
         long job = inReview();
         report(store.rows.job(job).getProviderKey(), paymentOf(job), "pr-" + job, minor, true, null);
-        return store.toReview(store.claimed(job)).jobId();
+        return store.moveToReview(store.claimed(job)).jobId();
     }
 
     /** A refund of 15.00 EUR in review, because the response to its send had this amount. No lookup has confirmed that yet. */
     public long wrongAmount(long minor) {
-        Fence fence = store.sending();
+        Fence fence = store.newStartedSend();
         long job = fence.jobId();
         var response = new Response("succeeded", new Money(minor, "EUR"), "{}", "pr-" + job, null);
         store.calls.store(
@@ -72,9 +72,9 @@ public record ReviewFixture(StoreFixture store) {
 
     /** A refund of 15.00 EUR in review, which the provider has accepted, and then proven with this amount by a webhook, as Adyen does. */
     public long provenWrongAmount(long minor, ReportedRefund.Status status) {
-        Fence sent = store.sending();
+        Fence sent = store.newStartedSend();
         long job = sent.jobId();
-        store.answered(sent, NextAction.SEND, new Pending("pr-" + job, "received"));
+        store.storeResponse(sent, NextAction.SEND, new Pending("pr-" + job, "received"));
         store.writes.write(sent);
         var refund =
                 new ReportedRefund("pr-" + job, List.of("debit-" + paymentOf(job)), new Money(minor, "EUR"), status);
@@ -86,7 +86,7 @@ public record ReviewFixture(StoreFixture store) {
                 refund);
         new EvidenceInbox(store.transactions)
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true), event);
-        store.conclude(store.claimed(job), NextAction.RECONCILE, new Mismatch("amount"));
+        store.callAndWrite(store.claimed(job), NextAction.RECONCILE, new Mismatch("amount"));
         return job;
     }
 
@@ -104,7 +104,7 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     private long longAgo(long job) {
-        store.rows.sendsWereBegun(job, "2 HOUR");
+        store.rows.backdateSends(job, "2 HOUR");
         return job;
     }
 

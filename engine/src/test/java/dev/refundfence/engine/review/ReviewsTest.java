@@ -65,22 +65,22 @@ class ReviewsTest {
     }
 
     @Test
-    void proposal_that_waits_for_a_second_operator_is_part_of_the_review_as_long_as_it_fits() {
+    void review_includes_its_proposal_while_still_valid() {
         ExpectedVersion review = store.inReview();
         long proposed = desk.waiting(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
         assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed);
         store.reopened(review.jobId());
-        store.toReview(store.claimed(review.jobId()));
+        store.moveToReview(store.claimed(review.jobId()));
         assertThat(listed(review.jobId()).awaitingApproval()).isNull();
     }
 
     @Test
-    void failed_refund_of_which_the_provider_proved_a_success_is_listed_until_an_operator_books_it() {
+    void failed_refund_with_confirmed_success_is_listed() {
         long job = desk.failed();
-        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
+        store.storeWebhook(job, new Succeeded("pr-" + job), false);
         assertThat(desk.reasons()).isEmpty();
 
-        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new Succeeded("pr-" + job), true);
         assertThat(desk.listed())
                 .extracting(OpenReview::subject, OpenReview::state, OpenReview::reason)
                 .containsExactly(tuple(new Subject.OfRefund(store.rows.key(job)), "failed", "succeeded_after_failed"));
@@ -90,16 +90,16 @@ class ReviewsTest {
     }
 
     @Test
-    void success_beside_another_one_is_listed() {
+    void second_success_is_listed_as_paid_twice() {
         long job = desk.succeeded();
-        store.evidenceArrived(job, new Succeeded("pr-second"), true);
+        store.storeWebhook(job, new Succeeded("pr-second"), true);
         assertThat(listed(job).reason()).isEqualTo("paid_twice");
     }
 
     @Test
     void returned_success_is_not_listed() {
         long job = desk.failed();
-        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.storeWebhook(job, new Succeeded("pr-" + job), true);
         store.returned(job);
 
         assertThat(desk.reasons()).isEmpty();
@@ -108,7 +108,7 @@ class ReviewsTest {
     }
 
     @Test
-    void refund_in_review_is_listed_once_whatever_cases_it_has() {
+    void refund_with_several_cases_is_listed_once() {
         long id = desk.waiting(desk.proposal(desk.inReview(), PAID_ANOTHER_WAY));
 
         assertThat(desk.listed())
@@ -117,7 +117,7 @@ class ReviewsTest {
     }
 
     @Test
-    void case_of_a_payment_is_listed_once_with_its_amount_and_its_proposal() {
+    void payment_case_is_listed_with_amount_and_proposal() {
         String payment = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 10_200, true));
 
@@ -150,7 +150,7 @@ class ReviewsTest {
     }
 
     @Test
-    void proposal_without_a_review_or_a_case_is_listed_until_it_is_decided() {
+    void standalone_proposal_is_listed_until_decided() {
         long job = desk.failed();
         String payment = desk.paymentOf(job);
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 1_500, true));
@@ -167,7 +167,7 @@ class ReviewsTest {
     }
 
     @Test
-    void list_is_read_page_by_page_and_names_nothing_twice() {
+    void pagination_returns_no_duplicates() {
         List<Long> made = List.of(
                 store.inReview().jobId(),
                 store.inReview().jobId(),
@@ -184,7 +184,7 @@ class ReviewsTest {
     }
 
     @Test
-    void list_can_be_asked_for_one_reason_and_one_provider() {
+    void filters_by_reason_and_provider() {
         ExpectedVersion review = store.inReview();
         assertThat(all("outcome_unknown")).anyMatch(open -> open.id() == review.jobId());
         assertThat(all("amount_mismatch")).noneMatch(open -> open.id() == review.jobId());
@@ -192,10 +192,10 @@ class ReviewsTest {
     }
 
     @Test
-    void details_of_a_refund_have_its_claims_evidence_transitions_and_resolutions() {
-        Fence fence = store.sending();
-        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), false);
-        ExpectedVersion review = store.toReview(fence);
+    void refund_details_include_full_history() {
+        Fence fence = store.newStartedSend();
+        store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), false);
+        ExpectedVersion review = store.moveToReview(fence);
         desk.apply(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
         RefundDetails file = refunds.details(store.rows.key(review.jobId()));
         assertThat(file.refund().state()).isEqualTo("succeeded");
@@ -220,15 +220,15 @@ class ReviewsTest {
 
     @Test
     void unevaluated_evidence_shows_as_unread() {
-        Fence fence = store.sending();
-        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), false);
+        Fence fence = store.newStartedSend();
+        store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), false);
         assertThat(refunds.details(store.rows.key(fence.jobId())).evidence())
                 .singleElement()
                 .satisfies(heard -> assertThat(heard.unread()).isTrue());
     }
 
     @Test
-    void evidence_about_an_unknown_refund_is_an_orphan() {
+    void evidence_for_unknown_refund_is_unmatched() {
         String words = "x".repeat(Reviews.MAX_PAYLOAD_LENGTH + 1);
         ProviderEvent event = new ProviderEvent(
                 "stranger-" + UUID.randomUUID(),

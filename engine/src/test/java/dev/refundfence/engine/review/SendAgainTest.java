@@ -57,9 +57,9 @@ class SendAgainTest {
     }
 
     @Test
-    void age_of_the_key_does_not_matter_as_long_as_every_send_was_rejected() {
-        ExpectedVersion review = store.toReview(store.rejected());
-        store.rows.goesBy(review.jobId(), "3 DAY");
+    void old_key_allows_resend_if_all_sends_were_declined() {
+        ExpectedVersion review = store.moveToReview(store.rejected());
+        store.rows.advanceTime(review.jobId(), "3 DAY");
         assertThat(obstacle(sendAgain(review, StoreFixture.CONTRACT)))
                 .as("where rejections are final")
                 .isEqualTo(Obstacle.PROVIDER_KEY_EXPIRED);
@@ -70,8 +70,8 @@ class SendAgainTest {
                 new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         assertThat(calls.begin(unheard, NextAction.SEND, read, 0, send -> "request"))
                 .isInstanceOf(BeginCallResult.Begun.class);
-        ExpectedVersion again = store.toReview(unheard);
-        store.rows.goesBy(review.jobId(), "3 DAY");
+        ExpectedVersion again = store.moveToReview(unheard);
+        store.rows.advanceTime(review.jobId(), "3 DAY");
 
         assertThat(obstacle(sendAgain(again, CONTRACT))).isEqualTo(Obstacle.PROVIDER_KEY_EXPIRED);
     }

@@ -25,7 +25,7 @@ class ChangingDisputesTest extends ReadablePayment {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     @Test
-    void a_dispute_that_is_lost_won_and_lost_again_counts_with_its_newest_amount() {
+    void dispute_lost_twice_counts_newest_amount() {
         Instant start = Instant.parse("2026-01-01T00:00:00Z");
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
@@ -40,7 +40,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_win_that_is_not_dated_after_the_loss_causes_a_read_which_decides() {
+    void win_not_newer_than_loss_is_checked_with_provider() {
         Instant second = Instant.parse("2026-01-01T00:00:00Z");
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
@@ -54,7 +54,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void an_open_dispute_is_read_once_in_each_interval_until_it_ends() {
+    void open_dispute_is_polled_until_it_closes() {
         long job = books.accept(3_000);
         disputes = List.of(dispute(Dispute.Status.OPEN));
         books.inbox.store(books.source(), disputes.getFirst());
@@ -69,7 +69,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_win_that_comes_during_a_read_of_the_loss_is_found_by_a_second_read() {
+    void win_during_payment_read_triggers_second_read() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
         duringRead = () -> {
@@ -85,7 +85,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_second_loss_that_seems_older_than_the_last_read_causes_another() {
+    void seemingly_old_second_loss_triggers_payment_read() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.WON));
         hint(0);
@@ -100,7 +100,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_won_dispute_that_opens_again_holds_refunds_and_is_read_until_it_ends() {
+    void reopened_dispute_holds_refunds_until_it_closes() {
         report(Dispute.Status.OPEN, 0);
         report(Dispute.Status.WON, 1);
         disputes = List.of(dispute(Dispute.Status.OPEN));
@@ -116,7 +116,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void an_open_dispute_is_still_read_after_the_caller_has_cleared_the_flag() {
+    void open_dispute_is_polled_after_caller_clears_flag() {
         report(Dispute.Status.OPEN, 0);
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
 
@@ -127,7 +127,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_loss_that_the_caller_has_reported_is_a_case_once_the_provider_reports_a_win() {
+    void provider_win_against_caller_reported_loss_opens_case() {
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
         report(Dispute.Status.WON, 0);
 
@@ -138,7 +138,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_read_decides_against_a_loss_without_a_date() {
+    void payment_read_overrides_undated_dispute_loss() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         disputes = List.of(dispute(Dispute.Status.WON));
 
@@ -149,7 +149,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_loss_that_the_caller_repeats_counts_again_after_a_dismissal_and_with_its_highest_amount() {
+    void dismissed_chargeback_counts_again_when_caller_repeats_it() {
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.entries()).containsExactly("confirmed 1000");
@@ -162,7 +162,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_chargeback_that_operators_dismissed_without_a_proof_is_still_asked_for(boolean afterAWin) {
+    void dismissed_chargeback_is_still_checked_with_provider(boolean afterAWin) {
         if (afterAWin) {
             report(Dispute.Status.LOST, 0);
             report(Dispute.Status.WON, 1);
@@ -178,7 +178,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_repeat_of_the_old_win_does_not_reverse_a_second_chargeback() {
+    void repeated_old_win_does_not_reverse_second_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.importChargeback(
@@ -190,7 +190,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_late_win_is_followed_by_a_read_that_finds_the_second_loss() {
+    void late_win_event_does_not_hide_second_loss() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
 
@@ -201,7 +201,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_slow_read_of_the_old_win_is_followed_by_one_that_finds_the_second_loss() {
+    void stale_read_does_not_hide_second_loss() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.lookUp();
@@ -216,7 +216,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_slow_read_of_a_win_is_followed_by_one_that_finds_the_dispute_open_again() {
+    void stale_read_does_not_hide_reopened_dispute() {
         report(Dispute.Status.OPEN, 0);
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
@@ -227,7 +227,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void an_event_of_another_amount_causes_a_read_although_it_seems_too_old() {
+    void old_event_with_different_amount_triggers_payment_read() {
         books.show(dispute(Dispute.Status.LOST));
         var grown = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(5_000, "EUR"), START);
         disputes = List.of(grown);
@@ -239,7 +239,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void an_opening_that_seems_older_than_the_last_read_causes_another() {
+    void seemingly_old_reopening_triggers_payment_read() {
         books.show(dispute(Dispute.Status.WON));
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
@@ -250,7 +250,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_chargeback_that_names_no_payment_counts_for_the_one_whose_dispute_was_won() {
+    void chargeback_without_payment_id_uses_its_disputes_payment() {
         report(Dispute.Status.WON, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
 
@@ -262,7 +262,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_confirmed_chargeback_leaves_the_payment_when_the_provider_names_another(boolean registered) {
+    void chargeback_moves_to_payment_that_provider_reports(boolean registered) {
         var other = new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, "not-" + provider.name);
         if (registered) {
             store.paymentIntake.register(new Payment(StoreFixture.SHOP, other.providerPaymentId(), other, THIRTY));
@@ -277,7 +277,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_chargeback_does_not_count_for_the_payment_of_its_line_after_the_provider_has_named_another() {
+    void provider_overrides_settlement_file_on_chargebacks_payment() {
         loseOnOtherPayment();
 
         chargeBack();
@@ -303,7 +303,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_read_of_a_loss_of_another_amount_beats_a_dismissal() {
+    void loss_with_different_amount_overrides_operator_dismissal() {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
@@ -318,7 +318,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_repeat_of_an_old_loss_leaves_the_flag_of_a_newer_dispute() {
+    void repeated_old_loss_does_not_close_newer_dispute() {
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.balance().disputed()).isFalse();
@@ -330,7 +330,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_second_win_beats_operators_who_confirmed_the_unreported_second_loss() {
+    void second_win_overrides_loss_confirmed_by_operators() {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.WON)) {
             books.show(dispute(status));
         }
@@ -344,7 +344,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_second_loss_beats_a_dismissal_that_was_made_before_its_event_arrived(boolean readFirst) {
+    void second_loss_overrides_earlier_operator_dismissal(boolean readFirst) {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         if (readFirst) {
@@ -360,7 +360,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_loss_that_both_the_caller_and_the_provider_report_is_a_case(boolean callerFirst) {
+    void loss_reported_by_caller_and_provider_opens_case(boolean callerFirst) {
         List<Runnable> reports = List.of(
                 () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false),
                 () -> report(Dispute.Status.LOST, 0));

@@ -39,7 +39,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_win_needs_two_operators_and_lifts_the_hold() {
+    void closing_as_won_needs_approval_and_lifts_hold() {
         var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
@@ -51,7 +51,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void audit_log_has_the_amount_of_a_win_for_both_operators() {
+    void audit_log_records_amount_for_both_operators() {
         store.decide(closing("dp", null));
 
         List<Long> amounts = store.transactions.read(sql -> sql.select(OPERATOR_ACTIONS.AMOUNT_MINOR)
@@ -62,7 +62,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void partial_loss_sends_the_held_refund_to_review() {
+    void partial_loss_moves_held_refund_to_review() {
         store.decide(closing("dp", 3_000L));
 
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -70,7 +70,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_loss_counts_as_decided_although_a_file_and_an_event_have_shown_it_as_open() {
+    void operator_recorded_loss_overrides_earlier_open_reports() {
         books.importChargeback(
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         report(Dispute.Status.OPEN, 1);
@@ -81,7 +81,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_loss_that_the_caller_has_reported_too_is_put_in_doubt() {
+    void closing_as_lost_flags_callers_chargeback_report() {
         store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
 
         store.decide(closing("dp", 3_000L));
@@ -102,7 +102,7 @@ class ClosingDisputesTest extends ReadablePayment {
         "2500, LOST, 1, false, 3000",
         "3000, WON,  1, false, 0"
     })
-    void a_report_that_operators_did_not_see_beats_their_decision(
+    void unseen_provider_report_overrides_operator_decision(
             Long lostMinor, Dispute.Status status, int day, boolean disputed, long externalMinor) {
         store.decide(closing("dp", lostMinor));
 
@@ -113,7 +113,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_report_between_proposal_and_approval_voids_the_proposal() {
+    void new_report_before_approval_voids_proposal() {
         var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         report(Dispute.Status.OPEN, 1);
@@ -122,7 +122,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void only_an_open_dispute_can_be_closed_and_the_callers_mark_stays() {
+    void closes_only_open_disputes_and_keeps_callers_flag() {
         store.disputes.setDisputed(SHOP, provider.name, true);
         assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);

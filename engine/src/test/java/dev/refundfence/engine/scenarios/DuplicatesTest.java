@@ -30,7 +30,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3490, manual_review", "6000, manual_review", "6001, succeeded"})
-    void unseen_dashboard_refund_stops_up_to_twice_its_amount(long minor, String state) {
+    void dashboard_refund_stops_refunds_up_to_twice_its_amount(long minor, String state) {
         refundInDashboard();
 
         assertThat(turn(books.accept(minor))).isEqualTo(state);
@@ -39,7 +39,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void shop_has_seen_its_own_refunds() {
+    void shops_own_refunds_are_not_duplicates() {
         turn(books.accept(3_000));
         turn(books.accept(3_000));
 
@@ -47,7 +47,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void seen_balance_covers_earlier_money() {
+    void refund_included_in_seen_balance_is_not_duplicate() {
         refundInDashboard();
 
         turn(requestHavingSeen(Requester.SHOP, 3_000, 7_000));
@@ -57,7 +57,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void seen_balance_does_not_cover_later_money() {
+    void seen_balance_does_not_cover_later_external_refund() {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, 3_000, 7_000);
         refundInDashboard();
@@ -66,7 +66,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void desk_has_seen_the_balance_on_its_page() {
+    void refunds_shown_to_operator_are_not_duplicates() {
         turn(books.accept(3_000));
 
         turn(requestHavingSeen(DESK, 3_000, 7_000));
@@ -76,26 +76,26 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void approval_does_not_count_as_seeing() {
+    void approval_does_not_skip_duplicate_check() {
         assertPossibleDuplicate(books.askAsOperator(3_000, () -> turn(books.accept(3_000))));
     }
 
     @Test
-    void desk_refund_is_external_to_the_shop() {
+    void operator_refund_counts_as_external_for_shop() {
         turn(books.askAsOperator(3_000));
 
         assertPossibleDuplicate(books.accept(3_490));
     }
 
     @Test
-    void two_desk_requests_are_two_requesters() {
+    void two_operator_requests_can_duplicate_each_other() {
         turn(books.askAsOperator(3_000));
 
         assertPossibleDuplicate(books.askAsOperator(3_000));
     }
 
     @Test
-    void open_refund_of_another_requester_counts_until_it_is_cancelled() {
+    void other_requesters_open_refund_counts_until_cancelled() {
         long desk = requestHavingSeen(DESK, 3_000, 10_000);
         long shop = books.accept(3_000);
         assertPossibleDuplicate(shop);
@@ -107,7 +107,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void retry_after_a_failure_and_a_dashboard_refund_needs_review() {
+    void retry_after_failure_and_dashboard_refund_needs_review() {
         failed();
         rejection = null;
         refundInDashboard();
@@ -116,7 +116,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void already_paid_leaves_the_difference_to_the_desk() {
+    void already_paid_decision_leaves_difference_to_operator() {
         long job = alreadyPaid(3_490);
 
         turn(requestHavingSeen(DESK, 490, 7_000));
@@ -130,7 +130,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3000, 0", "3490, 490"})
-    void difference_stays_in_the_inbox_and_ignores_money_seen_earlier(long minor, long difference) {
+    void unpaid_difference_stays_in_inbox(long minor, long difference) {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, minor, 7_000);
         refundInDashboard();
@@ -138,12 +138,12 @@ class DuplicatesTest extends ReadablePayment {
 
         apply(job, Resolution.ALREADY_PAID);
 
-        assertThat(store.standing(job).shortfallMinor()).isEqualTo(difference);
+        assertThat(store.reviewState(job).shortfallMinor()).isEqualTo(difference);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(difference == 0 ? null : WaitsFor.Simple.UNPAID);
     }
 
     @Test
-    void already_paid_opens_a_case_if_the_money_comes_back() {
+    void already_paid_decision_opens_case_if_money_returns() {
         alreadyPaid(3_490);
         turn(requestHavingSeen(DESK, 490, 7_000));
 
@@ -155,7 +155,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void later_refund_does_not_hide_that_the_money_came_back() {
+    void later_refund_does_not_hide_returned_money() {
         alreadyPaid(3_000);
         assertThat(turn(requestHavingSeen(DESK, 4_000, 7_000))).isEqualTo("succeeded");
 
@@ -165,7 +165,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void already_paid_can_be_answered_again_after_a_new_dashboard_refund() {
+    void already_paid_decision_can_repeat_after_new_dashboard_refund() {
         long job = alreadyPaid(3_000);
         failDashboardRefund();
         refundInDashboard();
@@ -187,7 +187,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void both_owed_for_a_manual_payout_does_not_cover_a_send() {
+    void both_owed_decision_on_payout_does_not_allow_send() {
         turn(books.accept(3_000));
         long job = books.accept(3_000);
         putInReview(job);
@@ -200,7 +200,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void already_paid_reads_the_payment_first() {
+    void already_paid_decision_reads_payment_first() {
         long job = failed();
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
@@ -215,7 +215,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"SINGLE", "BULK"})
-    void both_owed_sends_the_refund(Resolutions.DecisionMode mode) {
+    void both_owed_decision_sends_refund(Resolutions.DecisionMode mode) {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -230,7 +230,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void both_owed_does_not_cover_later_money() {
+    void both_owed_decision_does_not_cover_later_refunds() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -242,7 +242,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void review_ends_when_the_external_money_comes_back() {
+    void review_ends_when_external_refund_is_returned() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -254,7 +254,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void outdated_proposal_stops_the_send_until_a_new_decision() {
+    void outdated_proposal_stops_send_until_new_decision() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -281,7 +281,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"1500, [paid_twice]", "1499, []"})
-    void dashboard_refund_after_ours_opens_a_case_from_half(long minor, String cases) {
+    void later_dashboard_refund_of_at_least_half_opens_case(long minor, String cases) {
         turn(books.accept(3_000));
 
         books.tell(provider.event(provider.make(null, minor), DashboardProvider.Form.FULL));
@@ -291,7 +291,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_has_one_paid_twice_case() {
+    void payment_has_at_most_one_paid_twice_case() {
         turn(books.accept(1_500));
         turn(books.accept(1_500));
 
@@ -304,7 +304,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_after_the_desks_replacement_opens_a_case() {
+    void dashboard_refund_after_operators_replacement_opens_case() {
         failed();
         rejection = null;
         assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");
@@ -319,7 +319,7 @@ class DuplicatesTest extends ReadablePayment {
         ValidRefundRequest plain = StoreFixture.request(provider.name, minor);
         var request = new ValidRefundRequest(
                 plain.key(), plain.paymentId(), plain.amount(), plain.extras(), null, false, seenRefundableMinor);
-        var accepted = (IntakeResult.Accepted) store.acceptances.accept(request, requester);
+        var accepted = (IntakeResult.Accepted) store.refundIntake.accept(request, requester);
         if (requester instanceof Requester.Operator) {
             var approver = new Approver(store.transactions);
             assertThat(approver.approve(approver.look(request.key()), "bob")).isEqualTo("applied");

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionResult;
@@ -69,7 +69,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void a_hint_closes_the_balance_at_once_and_only_a_lookup_opens_it() {
+    void unconfirmed_refund_reduces_balance_until_lookup() {
         books.register();
         Refund refund = byHand(3_000);
         assertThat(books.entries()).containsExactly("reported 3000");
@@ -87,7 +87,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void a_refund_of_another_payment_is_an_orphan_without_a_lookup_until_that_payment_is_registered() {
+    void refund_of_unregistered_payment_stays_unmatched_until_registration() {
         byHand(3_000);
         books.importLine(provider.event(provider.make(null, 500), Form.FULL).refund());
         assertThat(books.lookUp()).isFalse();
@@ -101,20 +101,20 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void a_hint_and_the_registration_at_the_same_moment_find_each_other() {
+    void concurrent_webhook_and_registration_are_matched() {
         for (int round = 0; round < 15; round++) {
             DashboardProvider other = new DashboardProvider(provider.name + "-" + round);
             OnePayment payment = new OnePayment(store, other);
             ProviderEvent event = other.event(other.make(null, 3_000), Form.FULL);
 
-            Together.<Object>run(List.of(payment::register, () -> payment.inbox.store(payment.source(), event)));
+            Concurrently.<Object>run(List.of(payment::register, () -> payment.inbox.store(payment.source(), event)));
 
             assertThat(payment.balance().externalMinor()).isEqualTo(3_000);
         }
     }
 
     @Test
-    void the_same_payment_id_at_another_account_is_another_payment() {
+    void same_payment_id_in_another_account_is_separate() {
         books.inbox.store(Reports.webhooks(LEDGER, "before", false), provider.event(provider.make(null, 1), Form.FULL));
         books.register();
         books.inbox.store(Reports.webhooks(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
@@ -123,7 +123,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void a_thin_event_is_looked_up_for_its_payment() {
+    void thin_webhook_is_looked_up_to_find_payment() {
         books.register().tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
         books.lookUp();
@@ -132,7 +132,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void a_line_without_our_key_answers_our_lost_response_and_is_not_booked_as_theirs() {
+    void our_refund_reported_without_key_is_not_external() {
         losesResponses = true;
         long job = books.register().accept(3_000);
         books.turn(job);
@@ -148,7 +148,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void another_amount_that_is_asked_for_afterwards_is_sent() {
+    void later_refund_of_different_amount_is_sent() {
         books.register();
         byHand(3_000);
         books.lookUp();
@@ -159,7 +159,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void an_operator_can_book_an_outside_refund_as_ours_only_in_full_and_on_its_own_payment() {
+    void linking_external_refund_needs_matching_amount_and_payment() {
         long job = books.register().accept(3_000);
         Refund same = byHand(3_000);
         Refund larger = byHand(4_000);
@@ -185,7 +185,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void the_same_holds_for_an_outside_refund_that_no_lookup_has_confirmed() {
+    void linking_unconfirmed_refund_needs_matching_amount_and_payment() {
         long job = books.register().accept(500);
         byHand(500);
         books.lookUp();
@@ -202,7 +202,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void a_second_refund_under_our_key_stays_counted_and_is_a_case() {
+    void second_refund_under_same_idempotency_key_opens_case() {
         books.turn(books.register().accept(6_000));
         books.tell(provider.event(provider.make(provider.refunds.getFirst().key, 6_000), Form.WITHOUT_KEY));
 
@@ -214,7 +214,7 @@ class ExternalRefundsTest {
 
     /** It once did, and with hundreds of refunds those reads delayed every response, so that more webhooks came first. */
     @Test
-    void a_webhook_that_overtakes_our_response_makes_no_other_refund_read_the_payment() {
+    void early_webhook_causes_no_extra_payment_read() {
         long first = books.register().accept(3_000);
         losesResponses = true;
         books.turn(first);
@@ -232,12 +232,12 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void a_return_that_came_before_the_success_outlasts_it() {
-        Fence fence = store.held();
+    void late_success_does_not_undo_return() {
+        Fence fence = store.newClaim();
         String id = "pr-" + fence.jobId();
         Reports.hint(store, new ReportedRefund(id, List.of(), null, Status.FAILED));
 
-        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
 
         assertThat(store.rows.outflow(id).getHint()).isEqualTo(ReportedRefund.Status.FAILED);
         assertThat(store.rows.outflow(id).getNextLookupAt()).isNotNull();

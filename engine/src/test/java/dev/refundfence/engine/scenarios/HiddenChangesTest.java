@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class HiddenChangesTest extends ReadablePayment {
     @Test
-    void a_slow_response_of_success_does_not_hide_that_the_refund_is_pending_again() {
+    void slow_success_response_does_not_hide_pending_status() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -36,7 +36,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void nor_does_a_late_webhook_of_the_success_during_a_slow_send() {
+    void late_success_webhook_does_not_hide_pending_status() {
         duringSend = () -> {
             var refund = provider.refunds.getFirst();
             var older = provider.event(refund, DashboardProvider.Form.FULL);
@@ -52,7 +52,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void a_slow_lookup_that_says_pending_after_the_booking_causes_another() {
+    void slow_pending_lookup_after_success_triggers_another_lookup() {
         List<OutflowLookups.Claim> slow = new ArrayList<>();
         duringSend = () -> {
             books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
@@ -76,7 +76,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void the_report_of_the_dashboard_refund_causes_a_read_that_finds_the_return() {
+    void dashboard_refund_triggers_read_that_finds_return() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -87,7 +87,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void a_send_does_not_expect_a_refund_in_the_total_whose_return_was_reported() {
+    void expected_refunded_total_excludes_reported_return() {
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
@@ -98,7 +98,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void a_read_is_still_made_after_operators_have_accepted_its_case() {
+    void payment_is_still_read_after_case_is_accepted() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -121,7 +121,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void a_list_shows_each_time_that_a_refund_is_pending_again() {
+    void refund_list_reveals_every_change_back_to_pending() {
         turn(books.accept(3_000));
 
         for (Status status : List.of(Status.PENDING, Status.SUCCEEDED, Status.PENDING)) {
@@ -135,7 +135,7 @@ class HiddenChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"PENDING", "FAILED"})
-    void a_send_waits_for_the_lookup_of_a_success_that_may_have_come_back(ReportedRefund.Status reported) {
+    void send_waits_for_lookup_of_possibly_returned_refund(ReportedRefund.Status reported) {
         turn(books.accept(3_000));
         var first = provider.refunds.getFirst();
         books.tell(provider.event("late", first, reported, DashboardProvider.Form.FULL));

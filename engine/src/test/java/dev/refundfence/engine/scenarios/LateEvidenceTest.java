@@ -33,7 +33,7 @@ class LateEvidenceTest {
     static StoreFixture store;
     private final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(store.pool, provider);
-    private final Fence first = store.held();
+    private final Fence first = store.newClaim();
     private final long job = first.jobId();
     private final String payment = store.rows.job(job).getPaymentId();
     private final Succeeded success = StoreFixture.succeeded(first);
@@ -50,49 +50,49 @@ class LateEvidenceTest {
     }
 
     @Test
-    void proof_about_a_refund_that_waits_completes_it_without_a_call() {
+    void trusted_webhook_completes_refund_without_provider_call() {
         send(new Unknown("http_500"));
-        store.evidenceArrived(job, success, true);
+        store.storeWebhook(job, success, true);
         assertThat(worker.lookUpAndWrite(store.claimed(job)).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(provider.requests()).hasSize(1);
         assertThat(store.rows.unread(job)).isEmpty();
     }
 
     @Test
-    void hint_about_a_refund_that_waits_is_looked_up_and_not_believed() {
+    void untrusted_webhook_is_verified_by_lookup() {
         send(new Unknown("http_500"));
-        store.evidenceArrived(job, failure, false);
+        store.storeWebhook(job, failure, false);
         assertThat(lookUp(new NotFound("by_key"))).isEqualTo("rescheduled");
         assertThat(store.rows.unread(job)).isEmpty();
     }
 
     @Test
-    void provider_that_cannot_be_asked_is_not_called_and_its_proof_decides() {
+    void trusted_webhook_decides_when_provider_has_no_lookup() {
         send(new Unknown("http_500"));
         provider.cannotLookUp();
         assertThat(lookUp(success)).isEqualTo("rescheduled");
-        store.evidenceArrived(job, success, true);
+        store.storeWebhook(job, success, true);
         assertThat(lookUp(failure)).isEqualTo("completed");
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
-    void return_that_is_reported_and_looked_up_opens_the_balance() {
+    void confirmed_return_restores_refundable_balance() {
         send(success);
-        store.evidenceArrived(job, failure, false);
+        store.storeWebhook(job, failure, false);
 
         assertThat(lookUpOutflow(failure)).isEqualTo("returned");
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
     }
 
     @Test
-    void hint_of_a_return_that_lookups_deny_changes_nothing_and_is_a_case_after_the_time_limit() {
+    void unconfirmed_return_opens_case_after_time_limit() {
         send(success);
-        store.evidenceArrived(job, failure, false);
+        store.storeWebhook(job, failure, false);
         assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
         assertThat(store.rows.openCases(payment)).isEmpty();
 
-        store.rows.hintsAge(payment, "25 HOUR");
+        store.rows.backdateHints(payment, "25 HOUR");
 
         assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
         assertThat(store.rows.openCases(payment)).containsExactly("report_unconfirmed");
@@ -100,7 +100,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void second_success_that_was_reported_while_the_send_was_on_its_way_is_not_taken_for_an_echo() {
+    void second_success_during_send_is_not_ignored() {
         succeedsWhileTelling(new Succeeded("second-" + job));
 
         assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
@@ -108,25 +108,25 @@ class LateEvidenceTest {
     }
 
     @Test
-    void return_that_was_reported_while_the_success_was_being_booked_is_looked_up() {
+    void return_reported_during_completion_is_looked_up() {
         succeedsWhileTelling(failure);
 
         assertThat(lookUpOutflow(failure)).isEqualTo("returned");
     }
 
     @Test
-    void return_that_was_reported_before_a_lookup_which_does_not_know_it_yet_is_looked_up_once_more() {
+    void reported_return_is_rechecked_after_stale_lookup() {
         send(new Unknown("http_500"));
-        store.evidenceArrived(job, failure, false);
+        store.storeWebhook(job, failure, false);
 
         assertThat(lookUp(success)).isEqualTo("completed");
         assertThat(lookUpOutflow(failure)).isEqualTo("returned");
     }
 
     @Test
-    void success_after_a_failure_is_confirmed_for_an_operator_and_books_nothing() {
+    void success_after_failure_is_left_to_operator() {
         send(new Declined("card_gone"));
-        store.evidenceArrived(job, success, false);
+        store.storeWebhook(job, success, false);
 
         assertThat(lookUpOutflow(success)).isEqualTo("failed");
         assertThat(store.rows.openCases(payment)).containsExactly("succeeded_after_failed");
@@ -135,13 +135,13 @@ class LateEvidenceTest {
     }
 
     private void send(ProviderOutcome answer) {
-        provider.answersNext(send -> response(answer));
+        provider.onNextCall(send -> response(answer));
         worker.sendAndWrite(first);
     }
 
     private void succeedsWhileTelling(ProviderOutcome hint) {
-        provider.answersNext(send -> {
-            store.evidenceArrived(job, hint, false);
+        provider.onNextCall(send -> {
+            store.storeWebhook(job, hint, false);
             return response(success);
         });
         assertThat(worker.sendAndWrite(first).refund().state()).isEqualTo(RefundState.SUCCEEDED);
@@ -150,8 +150,8 @@ class LateEvidenceTest {
     /** Makes the lookup that is planned, and returns how its claim ended. */
     private String lookUp(ProviderOutcome answer) {
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
-        store.rows.isDue(job);
-        provider.answersNext(send -> response(answer));
+        store.rows.makeDue(job);
+        provider.onNextCall(send -> response(answer));
         Fence fence = store.claimed(job);
         worker.lookUpAndWrite(fence);
         return LowerCaseEnum.wordOrNull(store.rows.attempt(fence).getEndedAs());
@@ -162,7 +162,7 @@ class LateEvidenceTest {
         assertThat(store.rows.outflow(success.providerRefundId()).getNextLookupAt())
                 .isNotNull();
         store.rows.execute("UPDATE outflows SET next_lookup_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
-        provider.answersNext(send -> response(answer));
+        provider.onNextCall(send -> response(answer));
         var lookups = new OutflowLookups(store.transactions, Duration.ofHours(1));
         var calls = new OutflowCalls(lookups, new EvidenceInbox(store.transactions), provider.alone());
         WithoutTemporal.lookupDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);

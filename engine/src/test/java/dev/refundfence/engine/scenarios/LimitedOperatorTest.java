@@ -25,7 +25,7 @@ class LimitedOperatorTest extends PaymentWithAPast {
     }
 
     @Test
-    void a_lookup_by_the_providers_id_neither_shows_nor_changes_the_payment() {
+    void cannot_look_up_another_callers_payment() {
         register();
         var request = new ValidPaymentRequest(new Caller("outlet"), charge, at(charge), null);
         assertThat(registrations.lookUpAndRegister(request, "ann"))
@@ -41,7 +41,7 @@ class LimitedOperatorTest extends PaymentWithAPast {
     }
 
     @Test
-    void the_first_read_of_the_payments_page_finds_nothing() {
+    void cannot_view_another_callers_payment() {
         register();
         var payment = new Subject.OfPayment(SHOP, id);
         assertThat(store.resolutions.reviewState(payment)).isNotNull();

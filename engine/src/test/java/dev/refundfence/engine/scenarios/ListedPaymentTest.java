@@ -49,7 +49,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void a_rejection_that_tells_of_other_money_is_followed_up_in_the_list() {
+    void decline_suggesting_external_refund_is_checked_in_list() {
         hint = new PaymentHint(List.of(), new Money(0, "EUR"));
         provider.make(null, 10_000);
         rejected();
@@ -61,7 +61,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void a_transfer_needs_the_list_and_is_stopped_by_a_refund_that_only_the_list_shows() {
+    void listed_external_refund_stops_manual_payout() {
         long job = rejected();
         provider.make(null, 2_000);
 
@@ -73,7 +73,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void a_return_in_a_list_is_looked_up_although_the_entry_is_named_by_its_key_only() {
+    void listed_return_with_only_idempotency_key_is_looked_up() {
         var outside = provider.make(null, 2_000);
         books.tell(provider.event(outside, DashboardProvider.Form.FULL));
         books.lookUp();
@@ -98,7 +98,7 @@ class ListedPaymentTest {
     private long rejected() {
         long job = books.accept(3_000);
         books.turn(job);
-        store.rows.sendsWereBegun(job, "2 HOUR");
+        store.rows.backdateSends(job, "2 HOUR");
         return job;
     }
 

@@ -69,7 +69,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "REQUEST_IS_LOST RESPONSE_IS_LOST"})
-    void a_loss_before_the_top_up_leaves_the_refund_waiting_for_the_top_up(String faults) {
+    void lost_message_before_top_up_keeps_refund_waiting(String faults) {
         inject(faults);
 
         work();
@@ -82,7 +82,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "RESPONSE_IS_LOST REQUEST_IS_LOST"})
-    void a_loss_after_the_top_up_does_not_stop_the_refund(String faults) {
+    void lost_message_after_top_up_does_not_stop_refund(String faults) {
         work();
         topUp();
         inject(faults);
@@ -93,7 +93,7 @@ class LostDeclineTest {
     }
 
     @Test
-    void a_send_that_pays_after_stripe_has_forgotten_its_rejection_is_not_repeated_under_a_new_key() {
+    void refund_paid_after_key_expiry_is_not_resent() {
         work();
         topUp();
         stripe.forgetIdempotencyKeys();
@@ -126,7 +126,7 @@ class LostDeclineTest {
         for (int round = 0;
                 round < MOST_CLAIMS && store.rows.job(job).getState().equals(RefundState.READY);
                 round++) {
-            store.rows.goesBy(job, "10 MINUTE");
+            store.rows.advanceTime(job, "10 MINUTE");
             ClaimResult claim = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
             call.make(claim.fence(), claim.refund().nextAction());
             writes.write(claim.fence());

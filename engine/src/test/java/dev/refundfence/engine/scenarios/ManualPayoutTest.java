@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualPayoutTest extends ReadablePayment {
 
     @Test
-    void closes_the_refund_and_stops_the_shops_retry() {
+    void finishes_refund_and_stops_shops_retry() {
         long job = failed();
         rejection = null;
 
@@ -54,7 +54,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void can_follow_a_return_at_once() {
+    void is_allowed_immediately_after_returned_refund() {
         long job = books.accept(3_000);
         turn(job);
         DashboardProvider.Refund paid = provider.refunds.getFirst();
@@ -75,7 +75,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void is_stopped_by_a_refund_that_only_its_read_shows() {
+    void is_stopped_by_unreported_refund_at_provider() {
         long job = failed();
         provider.make(null, 2_000);
 
@@ -85,7 +85,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void is_checked_again_until_the_transfer_is_confirmed() {
+    void is_rechecked_until_payout_is_confirmed() {
         long job = failed();
         assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
 
@@ -112,7 +112,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void needs_a_read_that_accounts_for_the_payment() {
+    void requires_complete_payment_read() {
         long job = failed();
 
         for (PaymentRead useless : List.of(
@@ -137,7 +137,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void opens_no_case_after_both_owed() {
+    void opens_no_case_after_both_owed_decision() {
         long job = failed();
         refundInDashboard();
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
@@ -149,7 +149,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void recorded_transfer_counts_before_its_payment_is_verified() {
+    void recorded_payout_counts_before_payment_is_verified() {
         answer = new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         var proposed = (ResolutionResult.AwaitingApproval)
                 books.resolutions.propose(transferOf(3_000), Resolutions.DecisionMode.SINGLE);
@@ -177,7 +177,7 @@ class ManualPayoutTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void bounced_transfer_opens_a_case(boolean hasOtherMoney) {
+    void bounced_payout_opens_case(boolean hasOtherMoney) {
         long job = failed();
         if (hasOtherMoney) {
             refundInDashboard();

@@ -40,7 +40,7 @@ class NewDatabaseTest {
      */
     @ParameterizedTest
     @CsvSource({"stripe, 2000", "stripe, 7000", "paypal, 2000", "paypal, 7000"})
-    void second_forgotten_key_is_found_too(String provider, long secondAmount) throws IOException {
+    void second_forgotten_key_is_not_paid_again(String provider, long secondAmount) throws IOException {
         assertFoundOnEmptyDatabase(provider, List.of(3_000L, secondAmount));
     }
 

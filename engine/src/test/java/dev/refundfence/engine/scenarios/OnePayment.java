@@ -90,7 +90,7 @@ final class OnePayment {
 
     /** The refund's id; 0 if it was rejected. */
     long accept(long minor) {
-        return store.acceptances.accept(StoreFixture.request(name, minor)) instanceof IntakeResult.Accepted accepted
+        return store.refundIntake.accept(StoreFixture.request(name, minor)) instanceof IntakeResult.Accepted accepted
                 ? accepted.refund().jobId()
                 : 0;
     }
@@ -102,7 +102,7 @@ final class OnePayment {
 
     long askAsOperator(long minor, Runnable beforeApproval) {
         ValidRefundRequest request = StoreFixture.request(name, minor);
-        long job = ((IntakeResult.Accepted) store.acceptances.accept(request, new Requester.Operator("ann")))
+        long job = ((IntakeResult.Accepted) store.refundIntake.accept(request, new Requester.Operator("ann")))
                 .refund()
                 .jobId();
         beforeApproval.run();
@@ -145,15 +145,15 @@ final class OnePayment {
     }
 
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
-    ClaimResult.Result turn(long job) {
+    ClaimResult.Status turn(long job) {
         return turn(job, () -> {});
     }
 
-    ClaimResult.Result turn(long job, Runnable beforeWrite) {
+    ClaimResult.Status turn(long job, Runnable beforeWrite) {
         RefundKey key = store.rows.key(job);
         ClaimResult answer = claims.claim(key, UUID.randomUUID(), null);
-        if (answer.result() == ClaimResult.Result.NOT_DUE) {
-            store.rows.isDue(job);
+        if (answer.result() == ClaimResult.Status.NOT_DUE) {
+            store.rows.makeDue(job);
             answer = claims.claim(key, UUID.randomUUID(), null);
         }
         if (answer.fence() != null) {
@@ -194,7 +194,7 @@ final class OnePayment {
     }
 
     void aDayPasses() {
-        store.rows.hintsAge(name, "25 HOUR");
+        store.rows.backdateHints(name, "25 HOUR");
         store.asOwner(
                 "UPDATE read_requests SET requested_at = requested_at - INTERVAL 25 HOUR WHERE provider_account = '"
                         + name + "'");

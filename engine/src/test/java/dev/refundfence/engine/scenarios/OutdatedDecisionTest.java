@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutdatedDecisionTest extends ReadablePayment {
 
     @Test
-    void the_list_before_a_send_lowers_a_files_amount_that_operators_confirmed() {
+    void provider_list_lowers_operator_confirmed_settlement_amount() {
         var byHand = provider.make(null, 3_000);
         books.importLine(
                 new ReportedRefund(byHand.id, List.of(provider.name), new Money(4_000, "EUR"), Status.SUCCEEDED));
@@ -39,7 +39,7 @@ class OutdatedDecisionTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void the_list_before_a_send_lowers_an_amount_that_operators_booked(boolean listedBefore) {
+    void provider_list_lowers_amount_entered_by_operators(boolean listedBefore) {
         var byHand = provider.make(null, 3_000);
         long other = books.accept(4_000);
         if (listedBefore) {
@@ -60,7 +60,7 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_gives_up_a_mistaken_id_when_operators_dismiss_it() {
+    void dismissing_wrong_provider_id_unlinks_it_from_refund() {
         long job = books.accept(3_000);
         putInReview(job);
         books.resolve(
@@ -73,7 +73,7 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
-    void a_further_chargeback_in_a_file_outdates_what_operators_saw_of_a_lost_dispute() {
+    void new_chargeback_in_file_invalidates_operators_view() {
         String dispute = "dp-" + provider.name;
         books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);

@@ -3,8 +3,8 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Concurrently;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.Together;
 import dev.refundfence.engine.inbox.OutflowLookups;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
@@ -95,7 +95,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT", "MERCHANT_REFERENCE"})
-    void the_return_of_our_refund_is_proven_by_any_way(LookupWay way) {
+    void every_lookup_method_confirms_returned_refund(LookupWay way) {
         ways = List.of(way);
         long job = comesBack();
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
@@ -112,7 +112,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void without_a_way_the_hint_of_a_return_is_a_case_after_a_day() {
+    void unverifiable_return_opens_case_after_one_day() {
         ways = List.of();
         long job = comesBack();
         books.lookUp();
@@ -129,7 +129,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT"})
-    void a_refund_that_the_provider_denies_is_dropped_only_if_a_file_told_of_it(LookupWay way) {
+    void refund_unknown_to_provider_is_dropped_only_if_imported(LookupWay way) {
         ways = List.of(way);
         byHand(500);
         books.tell(provider.event(new Refund("re-signed", null, 3_000), Form.FULL));
@@ -147,7 +147,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void our_key_cannot_find_a_refund_made_elsewhere_so_it_is_a_case_after_a_day() {
+    void unverifiable_external_refund_opens_case_after_one_day() {
         ways = List.of(LookupWay.MERCHANT_REFERENCE);
         byHand(3_000);
 
@@ -160,7 +160,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void a_pending_refund_made_elsewhere_is_polled_until_it_has_ended() {
+    void pending_external_refund_is_polled_until_final() {
         Refund refund = byHand(3_000);
         refund.status = Status.PENDING;
         books.lookUp();
@@ -174,7 +174,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void our_own_pending_refund_is_polled_only_by_its_claims() {
+    void our_pending_refund_is_not_polled_as_external() {
         sendsEndAs = Status.PENDING;
         books.turn(books.accept(3_000));
 
@@ -186,7 +186,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void the_id_in_a_hint_completes_a_refund_that_the_list_hides() {
+    void reported_id_completes_refund_missing_from_list() {
         listHidesAll = true;
         scripted = DashboardProvider.silence();
         long job = books.accept(3_000);
@@ -203,7 +203,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void a_lookup_has_one_holder_and_an_old_response_does_not_undo_a_newer_one() {
+    void stale_lookup_does_not_overwrite_newer_result() {
         Refund refund = byHand(3_000);
         ProviderEvent success = provider.event(refund, Form.FULL);
         OutflowLookups.Claim old = claim(refund).orElseThrow();
@@ -217,7 +217,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void a_change_that_is_reported_during_a_lookup_gets_a_lookup_of_its_own() {
+    void change_during_lookup_triggers_another_lookup() {
         Refund refund = byHand(3_000);
         ProviderEvent success = provider.event(refund, Form.FULL);
         OutflowLookups.Claim slow = claim(refund).orElseThrow();
@@ -231,7 +231,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void a_denial_of_a_superseded_lookup_refutes_nothing() {
+    void not_found_from_superseded_lookup_is_ignored() {
         Refund refund = provider.make(null, 3_000);
         books.importLine(provider.event(refund, Form.FULL).refund());
         OutflowLookups.Claim lost = claim(refund).orElseThrow();
@@ -244,17 +244,17 @@ class OutflowLookupTest {
     }
 
     @Test
-    void twelve_claims_at_the_same_time_have_one_winner() {
+    void concurrent_claims_have_one_winner() {
         Refund refund = byHand(3_000);
 
         List<Boolean> granted =
-                Together.run(Collections.nCopies(12, () -> claim(refund).isPresent()));
+                Concurrently.run(Collections.nCopies(12, () -> claim(refund).isPresent()));
 
         assertThat(granted).containsOnlyOnce(true);
     }
 
     @Test
-    void retry_after_puts_off_this_lookup_and_all_others_at_the_provider() {
+    void retry_after_delays_all_lookups_at_provider() {
         Refund newest = byHand(3_000);
         scripted = new ProviderResult(new ProviderOutcome.NotSent("rate_limited", Duration.ofMinutes(50)), null);
 
@@ -267,7 +267,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void lookups_go_on_after_the_case_has_opened_and_a_proof_closes_it() {
+    void lookups_continue_and_can_close_open_case() {
         byHand(3_000);
         scripted = DashboardProvider.silence();
         books.aDayPasses();
@@ -282,7 +282,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void where_failed_refunds_are_executed_again_a_return_waits_for_an_unanswered_send() {
+    void return_waits_while_unconfirmed_send_could_pay_again() {
         key = new ProviderContract.KeyPromise(
                 ProviderContract.Alphabet.LETTERS_AND_DIGITS,
                 32,
@@ -300,13 +300,13 @@ class OutflowLookupTest {
         books.lookUp();
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
 
-        store.rows.sendsWereBegun(job, "2 HOUR");
+        store.rows.backdateSends(job, "2 HOUR");
         books.lookUp();
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test
-    void a_files_line_about_a_known_outflow_counts_under_a_payment_id_that_is_not_registered() {
+    void known_refund_counts_despite_unregistered_payment_id() {
         Refund refund = byHand(1_000);
 
         books.importLine(line(refund, "charge-" + provider.name, 3_000));
@@ -315,7 +315,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void a_file_changes_no_amount_that_two_operators_have_confirmed() {
+    void settlement_file_cannot_change_operator_confirmed_amount() {
         Refund refund = byHand(1_000);
         var desk = new ReviewFixture(store);
         var outflow = ProposalDetails.ofOutflow(store.rows.outflow(refund.id).getId());

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PaymentAliasTest extends PaymentWithAPast {
 
     @Test
-    void payment_is_found_by_the_charge_that_a_request_has_named_but_not_by_another_callers_operator() {
+    void charge_id_finds_payment_only_for_its_caller() {
         ask("first", 1_000, payment(charge, null));
         ask("second", 2_000, payment(charge, null));
 

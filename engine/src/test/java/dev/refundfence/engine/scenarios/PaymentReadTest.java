@@ -94,7 +94,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void our_own_refunds_do_not_stop_each_other_and_only_booked_ones_explain_the_total() {
+    void our_own_refunds_do_not_block_each_other() {
         long first = books.accept(3_000);
         long second = books.accept(3_000);
 
@@ -104,12 +104,12 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_resend_is_stopped_by_a_refund_that_only_its_own_read_shows() {
+    void newly_found_external_refund_stops_resend() {
         long job = books.accept(3_000);
         losesRequests = true;
         turn(job);
         losesRequests = false;
-        store.rows.sendsWereBegun(job, "2 HOUR");
+        store.rows.backdateSends(job, "2 HOUR");
         turn(job);
         provider.make(null, 3_000);
 
@@ -118,7 +118,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_refund_that_only_the_read_shows_is_confirmed_and_stops_the_send() {
+    void newly_found_external_refund_stops_send() {
         provider.make(null, 2_000);
         long job = books.accept(3_000);
 
@@ -131,7 +131,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_refund_that_is_listed_under_its_key_before_its_first_send_is_looked_up_instead() {
+    void refund_already_listed_is_looked_up_not_sent() {
         long job = books.accept(3_000);
         provider.make(store.rows.job(job).getProviderKey(), 3_000);
         answer = shown(OnePayment.CAPTURED, null, RefundCoverage.CONTAINS_THIS_REFUND);
@@ -142,7 +142,7 @@ class PaymentReadTest {
 
     @ParameterizedTest
     @CsvSource({"500, succeeded", "1500, manual_review possible_duplicate", "10000, paid_another_way dispute_lost"})
-    void lost_dispute_that_only_the_read_shows_is_external_money(long lostMinor, String result) {
+    void newly_found_chargeback_counts_as_external_money(long lostMinor, String result) {
         disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(lostMinor, "EUR"), null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo(result);
@@ -151,7 +151,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void operators_overrule_only_what_they_were_shown() {
+    void operator_override_covers_only_problem_shown() {
         answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
         long job = books.accept(3_000);
 
@@ -164,7 +164,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void without_an_answer_nothing_is_sent_and_the_providers_wait_is_kept() {
+    void failed_read_stops_send_and_honors_retry_after() {
         answer = new PaymentRead.NoResponse(new NotSent("busy", Duration.ofMinutes(5)));
         long job = books.accept(3_000);
 
@@ -176,7 +176,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_missing_permission_pauses_the_provider_and_is_named() {
+    void missing_permission_pauses_provider_and_is_reported() {
         answer = new PaymentRead.NoResponse(new NotSent(StopReason.CREDENTIALS_REJECTED, "needs Disputes", null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo("ready");
@@ -188,7 +188,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_reported_total_counts_until_the_read_has_named_its_refunds() {
+    void reported_total_counts_until_its_refunds_are_listed() {
         provider.make(null, 2_000);
         hint(new Money(2_000, "EUR"));
         long job = books.accept(3_000);
@@ -202,7 +202,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void only_the_part_of_a_total_that_our_refunds_do_not_explain_counts() {
+    void reported_total_counts_only_above_our_refunds() {
         turn(books.accept(3_000));
 
         hint(new Money(3_000, "EUR"));
@@ -214,7 +214,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_total_that_the_read_does_not_explain_stops_sends_and_is_a_case_after_a_day() {
+    void unexplained_total_stops_sends_and_opens_case() {
         hint(new Money(2_000, "EUR"));
         answer = new PaymentRead.NoResponse(new NotSent("busy"));
         books.lookUp();
@@ -232,7 +232,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_rejection_as_already_refunded_closes_the_balance_until_the_read_shows_the_refund() {
+    void already_refunded_decline_blocks_balance_until_refund_found() {
         rejectsAsRefunded = true;
         assertThat(turn(books.accept(3_000))).isEqualTo("failed already_refunded");
         assertThat(books.entries()).containsExactly("reported 10000");
@@ -246,7 +246,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_rejection_as_already_refunded_is_not_settled_by_a_read_that_shows_nothing() {
+    void empty_read_does_not_clear_already_refunded_decline() {
         rejectsAsRefunded = true;
         turn(books.accept(3_000));
 
@@ -258,7 +258,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void a_chargeback_in_a_file_is_confirmed_or_refuted_by_the_read() {
+    void read_confirms_or_disproves_imported_chargeback() {
         Money lost = new Money(500, "EUR");
         for (String id : List.of("dp-real", "dp-mistyped")) {
             books.importChargeback(

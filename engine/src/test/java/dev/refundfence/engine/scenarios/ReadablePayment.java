@@ -175,7 +175,7 @@ abstract class ReadablePayment {
         rejection = new Declined("card_gone");
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("failed");
-        store.rows.sendsWereBegun(job, "2 HOUR");
+        store.rows.backdateSends(job, "2 HOUR");
         return job;
     }
 

@@ -99,7 +99,7 @@ final class RealAdapter {
 
     /** Skips the refund's wait, and claims, calls and writes once. Returns its state, or its review reason. */
     String turn(long job) {
-        store.rows.isDue(job);
+        store.rows.makeDue(job);
         ClaimResult answer = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
         call.make(answer.fence(), answer.refund().nextAction());
         writes.write(answer.fence());

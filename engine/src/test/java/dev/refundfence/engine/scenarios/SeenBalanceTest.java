@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SeenBalanceTest extends PaymentWithAPast {
 
     @Test
-    void a_second_click_under_a_new_key_is_rejected_with_the_true_balance_and_the_first_click_is_still_a_repeat() {
+    void double_click_with_new_key_is_rejected() {
         register();
         work(job(askHavingSeen("first", 3_000, 10_000)));
 
@@ -28,7 +28,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void the_rejection_stays_when_the_balance_is_back_even_if_the_provider_was_down() {
+    void rejection_is_final_after_balance_is_restored() {
         register();
         long first = job(askHavingSeen("first", 3_000, 10_000));
         isDown = true;
@@ -42,7 +42,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void the_provider_is_asked_before_a_sender_that_knows_more_is_rejected() {
+    void checks_provider_before_rejecting_unexpected_balance() {
         registrations.register(payment(id, euros(4_000)));
         provider.make(null, 500);
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.review.rules.ResolutionResult;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Requester;
@@ -85,7 +85,7 @@ class SentFieldsTest {
             true,  ,      false, true,
             false, true,  true,  true, true
             """)
-    void a_refunds_own_fields_override_the_settings_and_make_them_unnecessary(
+    void refund_fields_override_account_settings(
             String settings, Boolean transfer, Boolean fee, String sentTransfer, String sentFee) {
         RealAdapter account = atStripe(Map.of("reverse-transfer", settings, "refund-application-fee", settings));
 
@@ -98,8 +98,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"'', true, 500, true", "false, true, 500, true", "true, false, 500, ", "'', true, 0, "})
-    void a_direct_charges_fee_comes_back_as_the_refunds_own_field_says(
-            String setting, boolean field, long fee, String sent) {
+    void refund_field_controls_direct_charge_fee_refund(String setting, boolean field, long fee, String sent) {
         String direct = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.captureDirectCharge("acct_club", direct, 10_000, "EUR", fee);
         RealAdapter account = atStripe(Map.of("refund-application-fee", setting));
@@ -115,7 +114,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"true, , reversal_declined", ", true, failed", "false, false, succeeded"})
-    void a_field_that_cannot_apply_is_not_dropped(Boolean transfer, Boolean fee, String outcome) {
+    void inapplicable_field_is_not_silently_dropped(Boolean transfer, Boolean fee, String outcome) {
         String ordinary = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.capture(ordinary, 10_000, "EUR");
         plain.register(ordinary);
@@ -127,8 +126,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({", false", "false, true"})
-    void fields_that_leave_open_who_bears_the_refund_or_contradict_each_other_send_nothing(
-            Boolean transfer, Boolean fee) {
+    void ambiguous_or_contradictory_fields_stop_send(Boolean transfer, Boolean fee) {
         assertThat(plain.turn(plain.accept(request(Map.of(), flags(transfer, fee)))))
                 .isEqualTo("check_payment");
         assertThat(stripe.receivedFields(payment)).isEmpty();
@@ -136,8 +134,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"true, true, Miller", "true, false, ", "false, true, "})
-    void metadata_is_sent_only_if_the_account_allows_it_at_the_request_and_at_the_send(
-            boolean atRequest, boolean atSend, String sent) {
+    void metadata_is_sent_only_if_account_allows_it(boolean atRequest, boolean atSend, String sent) {
         long job = (atRequest ? sending : plain).accept(request(GUEST, REVERSAL));
 
         assertThat((atSend ? sending : plain).turn(job)).isEqualTo("succeeded");
@@ -146,7 +143,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void the_most_metadata_that_we_accept_fits_beside_our_own_and_cannot_replace_it() {
+    void maximum_metadata_fits_without_replacing_our_own() {
         RealAdapter account = atStripe(Map.of("send-metadata", "true", "order-number-from", "payment-id"));
         String trick = "x&metadata[provider_key]=forged&amount=1\n退";
         Map<String, String> metadata = labels(43);
@@ -163,7 +160,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void a_resend_has_the_first_requests_parameters_although_the_settings_have_changed() {
+    void resend_keeps_original_parameters_after_settings_change() {
         stripe.rejectNext(payment, "\"code\":\"parameter_missing\"");
         long job = sending.accept(request(GUEST, REVERSAL));
         assertThat(sending.turn(job)).isEqualTo("fix_and_resend");
@@ -179,7 +176,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void a_partial_refund_at_klarna_fails_without_line_items_and_is_taken_with_them() {
+    void partial_klarna_refund_requires_line_items() {
         var account = new RealAdapter(store, new AdyenProvider(), adyen, Map.of());
         List<String> payments = List.of(adyen.paymentId(1), adyen.paymentId(2));
         for (String klarna : payments) {
@@ -219,15 +216,15 @@ class SentFieldsTest {
                 "a&b",
                 ""
             })
-    void no_spelling_of_our_own_keys_is_accepted(String key) {
+    void rejects_reserved_metadata_keys_in_any_spelling(String key) {
         assertThat(rejection(sending, request(Map.of(key, "forged"), Map.of()))).startsWith("metadata.");
     }
 
     @Test
-    void a_rejection_names_the_field_and_the_fix_but_nothing_personal_and_leaves_the_key_free() {
+    void error_explains_field_and_omits_personal_data() {
         assertThat(rejection(plain, request(Map.of(), Map.of("reverse_transfers", true))))
                 .isEqualTo(
-                        "provider_fields.reverse_transfers is not known at the payment's provider; known are refund_application_fee, reverse_transfer");
+                        "provider_fields.reverse_transfers is not supported by the payment's provider; the supported fields are refund_application_fee, reverse_transfer");
         assertThat(rejection(plain, request(Map.of(), Map.of("reverse_transfer", "true"))))
                 .isEqualTo("provider_fields.reverse_transfer must be true or false, without quotes");
         assertThat(rejection(sending, request(labels(47), Map.of()))).contains("at most 46 keys");
@@ -247,13 +244,13 @@ class SentFieldsTest {
     // What a key and an approval cover
 
     @Test
-    void a_key_covers_what_is_sent_whatever_the_settings_are_later_and_after_an_erasure_too() {
+    void repeat_compares_sent_fields_after_settings_change_or_erasure() {
         long job = sending.accept(request(GUEST, REVERSAL));
         sending.turn(job);
         assertThat(stripe.events().getLast()).as("Stripe's echo").contains("Miller");
         assertOnlyTheSameFieldsAreARepeat();
 
-        new PersonalContent(store.transactions, Duration.ofDays(1)).erase("shop", payment, "ann", "ticket 7");
+        new PersonalDataEraser(store.transactions, Duration.ofDays(1)).erase("shop", payment, "ann", "ticket 7");
 
         assertThat(store.rows.job(job).formatJSON()).doesNotContain("Miller", "reverse_transfer");
         assertOnlyTheSameFieldsAreARepeat();
@@ -269,7 +266,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void a_key_does_not_cover_metadata_that_stays_with_us_even_if_it_is_sent_from_then_on() {
+    void repeat_ignores_metadata_that_was_not_sent() {
         plain.accept(request(GUEST, Map.of()));
 
         assertThat(sending.intake.accept(request(labels(47), Map.of())))
@@ -278,7 +275,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void the_callers_request_with_metadata_repeats_an_operators_request_under_its_key() {
+    void caller_request_with_metadata_can_repeat_operator_request() {
         sending.intake.accept(request(Map.of(), REVERSAL), new Requester.Operator("ann"));
 
         assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(IntakeResult.AlreadyAccepted.class);
@@ -297,7 +294,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
-    void an_approval_does_not_cover_fields_that_somebody_has_changed(String change) {
+    void approval_does_not_cover_changed_fields(String change) {
         long job = ((IntakeResult.Accepted)
                         sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
                 .refund()
@@ -320,7 +317,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void two_operators_send_a_refund_without_the_reversal_that_stripe_has_rejected(boolean isReversedAlready) {
+    void operators_can_resend_without_declined_transfer_reversal(boolean isReversedAlready) {
         if (isReversedAlready) {
             stripe.reverseTransfer(payment);
         } else {
@@ -343,7 +340,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void no_new_key_is_taken_while_a_send_under_the_old_one_has_no_answer() {
+    void idempotency_key_stays_while_send_outcome_is_unknown() {
         stripe.rejectNext(payment, SELLER_IS_EMPTY);
         long job = plain.accept(request(Map.of(), REVERSAL));
         plain.turn(job);
@@ -353,7 +350,7 @@ class SentFieldsTest {
         stripe.forgetIdempotencyKeys();
         stripe.injectFaults(payment, FakeProvider.Fault.RESPONSE_IS_LOST);
         plain.turn(job);
-        store.rows.sendsWereBegun(job, "3 HOUR");
+        store.rows.backdateSends(job, "3 HOUR");
         store.rows.execute(
                 "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL,"
                         + " waits_for = 'review_outcome_unknown' WHERE id = " + job);
@@ -366,7 +363,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void a_rejected_refund_that_takes_nothing_back_has_no_such_choice() {
+    void send_without_reversal_is_offered_only_for_reversals() {
         stripe.rejectNext(payment, "\"code\":\"a_new_code\"");
         long job = sending.accept(request(Map.of("note", "&reverse_transfer=true"), flags(false, null)));
         sending.turn(job);

@@ -27,26 +27,26 @@ class UnsentRefundTest {
     private final Worker worker = new Worker(STORE.pool, provider);
 
     @Test
-    void it_is_sent_next() {
-        assertThat(nextAfterAnUnansweredLookup(STORE.held(), null)).isEqualTo(NextAction.SEND);
+    void is_sent_after_inconclusive_lookup() {
+        assertThat(nextAfterAnUnansweredLookup(STORE.newClaim(), null)).isEqualTo(NextAction.SEND);
     }
 
     @Test
-    void but_not_if_the_lookup_names_a_refund_under_its_key() {
-        Fence stalled = STORE.held();
+    void is_not_sent_if_lookup_returns_refund_id() {
+        Fence stalled = STORE.newClaim();
 
         assertThat(nextAfterAnUnansweredLookup(stalled, "re-unclear-" + stalled.jobId()))
                 .isEqualTo(NextAction.RECONCILE);
     }
 
     @Test
-    void and_not_if_the_send_had_begun() {
-        assertThat(nextAfterAnUnansweredLookup(STORE.sending(), null)).isEqualTo(NextAction.RECONCILE);
+    void is_not_resent_if_send_had_started() {
+        assertThat(nextAfterAnUnansweredLookup(STORE.newStartedSend(), null)).isEqualTo(NextAction.RECONCILE);
     }
 
     private NextAction nextAfterAnUnansweredLookup(Fence stalled, @Nullable String namedRefund) {
-        Fence takeover = STORE.takenOver(stalled);
-        provider.answersNext(send -> new ProviderResult(
+        Fence takeover = STORE.takeOver(stalled);
+        provider.onNextCall(send -> new ProviderResult(
                 new Unknown("unreadable_response"), new Response("http_200", null, "{}", namedRefund, null)));
         return worker.lookUpAndWrite(takeover).refund().nextAction();
     }

@@ -15,7 +15,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     private final long job = books.accept(3_000);
 
     @Test
-    void webhooks_that_the_response_confirms_cost_no_request() {
+    void confirmed_webhooks_cause_no_extra_provider_call() {
         duringSend = () -> {
             DashboardProvider.Refund sent = provider.refunds.getFirst();
             books.tell(provider.event(sent, DashboardProvider.Form.FULL));
@@ -33,7 +33,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void a_webhook_that_repeats_the_stored_response_is_counted_once() {
+    void webhook_repeating_response_is_counted_once() {
         books.turn(job, () -> books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL)));
 
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
@@ -42,7 +42,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void the_total_is_read_at_once_if_the_response_is_lost() {
+    void lost_response_triggers_immediate_payment_read() {
         rejection = new Unknown("timeout");
         duringSend = () -> hint(3_000);
 
@@ -52,7 +52,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void a_total_that_our_send_does_not_explain_is_read_at_once() {
+    void unexplained_refunded_total_triggers_immediate_payment_read() {
         books.turn(job, () -> {
             hint(1_000);
 
@@ -61,7 +61,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void the_response_drops_no_read_that_an_earlier_report_has_asked_for() {
+    void response_keeps_read_requested_by_earlier_webhook() {
         books.turn(job, () -> {
             hint(1_000);
             hint(3_000);
@@ -71,7 +71,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void nor_one_that_a_later_report_has_asked_for() {
+    void response_keeps_read_requested_by_later_webhook() {
         books.turn(job, () -> {
             hint(3_000);
             hint(1_000);
@@ -81,7 +81,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void nor_one_whose_total_may_be_that_of_a_reported_dashboard_refund() {
+    void response_keeps_read_if_dashboard_refund_was_reported() {
         books.turn(job, () -> {
             books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
             hint(3_000);

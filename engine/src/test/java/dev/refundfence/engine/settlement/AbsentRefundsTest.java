@@ -23,12 +23,11 @@ class AbsentRefundsTest {
 
     @ParameterizedTest
     @CsvSource({"re_, NULL, 1", ParsedRefund.LOCAL_ID_PREFIX + ", NULL, 0", "re_, \"acct_club\", 0"})
-    void refund_of_a_seller_or_without_an_id_at_its_provider_is_missing_from_no_file(
-            String prefix, String seller, int missing) {
-        Fence fence = store.sending();
+    void seller_or_unidentified_refund_is_never_reported_missing(String prefix, String seller, int missing) {
+        Fence fence = store.newStartedSend();
         store.rows.execute("UPDATE payments SET seller = " + seller);
         String id = prefix + store.rows.job(fence.jobId()).getProviderKey();
-        store.conclude(fence, NextAction.SEND, new Succeeded(id));
+        store.callAndWrite(fence, NextAction.SEND, new Succeeded(id));
 
         var absent = store.transactions.read(sql -> new AbsentRefunds(store.transactions, ACCOUNT).absencesOf(sql, id));
 

@@ -15,7 +15,7 @@ class ComparedRefundTest {
     private static final Money AMOUNT = new Money(4_500, "EUR");
 
     @Test
-    void payout_under_another_id_is_a_second_one_until_it_has_come_back() {
+    void second_provider_refund_is_duplicate_until_returned() {
         assertThat(compared(Status.SUCCEEDED).difference()).isEqualTo(DifferenceKind.TWICE);
 
         ComparedRefund returned = compared(Status.SUCCEEDED, Status.RETURNED);

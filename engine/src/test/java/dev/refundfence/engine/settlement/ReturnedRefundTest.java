@@ -27,7 +27,7 @@ class ReturnedRefundTest {
     private final long job = PaidAnotherWayTest.paid(store, RefundState.RETURNED);
 
     @Test
-    void file_with_the_payout_and_the_return_is_reconciled() {
+    void file_with_refund_and_its_return_reconciles() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED), line(2, Status.RETURNED));
 
         assertThat(statement.open()).isZero();
@@ -39,7 +39,7 @@ class ReturnedRefundTest {
     }
 
     @Test
-    void file_from_before_the_return_has_no_unknown_payout() {
+    void file_predating_return_shows_no_unknown_refund() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED));
 
         assertThat(statement.differences())

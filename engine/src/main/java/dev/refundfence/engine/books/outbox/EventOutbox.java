@@ -18,9 +18,8 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 
 /**
- * Hands out outgoing events for delivery, in order within each refund; refunds do not wait for each other. No lock is
- * held during delivery: taking an event postpones its next try, so it is due again if the sender dies. Thread-safe,
- * also across processes.
+ * Supplies outgoing events for delivery. The events of one refund are delivered in order, and different refunds never wait for each other.
+ * No lock is held during delivery. Instead, taking an event postpones its next try, so the event becomes due again if the sender crashes.
  */
 public final class EventOutbox {
 
@@ -36,11 +35,11 @@ public final class EventOutbox {
     /**
      * An event taken from the outbox for delivery.
      *
-     * @param id the same in every try
+     * @param id the event's ID, which is the same in every try
      * @param happenedAt when the change was made; the events of one refund are in this order
      * @param payload the refund at that time, as JSON
-     * @param tries how often it was taken for delivery, this time included
-     * @param age how long ago its first try began, by the database's clock
+     * @param tries the number of delivery tries, including this one
+     * @param age the time since the first try, by the database's clock
      */
     public record OutgoingEvent(String id, String type, Instant happenedAt, String payload, int tries, Duration age) {}
 
@@ -48,8 +47,8 @@ public final class EventOutbox {
     public record DeliveryTry(String eventId, int number) {}
 
     /**
-     * Takes one caller's due events for delivery, the longest due first. No other sender gets them until {@code lease} has passed. Empty
-     * only if none can be delivered now.
+     * Takes one caller's due events for delivery, most overdue first. No other sender can take them until {@code lease} expires. Returns an
+     * empty list only if no event can be delivered now.
      */
     public List<OutgoingEvent> takeDue(Caller caller, int atMost, Duration lease) {
         Optional<List<OutgoingEvent>> page;
@@ -83,10 +82,10 @@ public final class EventOutbox {
     }
 
     /**
-     * Gives the event up, unless it has been taken again or delivered since. The refund's next event becomes due, so
-     * that one undeliverable event does not block the rest.
+     * Marks the event as undeliverable, unless it has since been taken again or delivered. The refund's next event becomes due, so that one
+     * undeliverable event does not block the rest.
      */
-    public void markDead(DeliveryTry failed, String error) {
+    public void markUndeliverable(DeliveryTry failed, String error) {
         transactions.write(sql -> {
             int markedRows = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
@@ -134,8 +133,8 @@ public final class EventOutbox {
     }
 
     /**
-     * Of one page of due events, takes those that are first in line for their refund, and postpones the rest. An empty Optional means that
-     * none is due; an empty list, that all were postponed.
+     * Reads one page of due events. Takes each event that is next in line for its refund, and postpones the others. Returns an empty
+     * Optional if no event is due, and an empty list if all due events were postponed.
      */
     private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Caller caller, int atMost, Duration lease) {
         List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
@@ -152,7 +151,7 @@ public final class EventOutbox {
         Instant leaseEnd = now.plus(lease);
         Map<Long, Instant> blocked = blockedUntil(sql, due);
         // An event must wait for earlier events of its refund, so postpone it until their next try. It becomes due
-        // sooner if they are delivered or given up.
+        // sooner if they are delivered or marked as undeliverable.
         blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(leaseEnd) ? until : leaseEnd)
                 .where(OUTBOX_EVENTS.ID.eq(id))
@@ -171,8 +170,8 @@ public final class EventOutbox {
     }
 
     /**
-     * Maps the id of each due event that is behind an undelivered event of its refund to that earlier event's next try. Needs no locks: a
-     * transaction that is finishing the earlier event waits for this transaction's locks on the due events, and then makes them due again.
+     * Finds the due events that must wait for an earlier event of the same refund, and maps each ID to that earlier event's next try. This
+     * needs no locks. A transaction that finishes the earlier event waits for our locks on the due events, and then makes them due again.
      */
     private static Map<Long, Instant> blockedUntil(DSLContext sql, List<OutboxEventsRecord> due) {
         OutboxEvents earlier = OUTBOX_EVENTS.as("earlier");
@@ -180,7 +179,7 @@ public final class EventOutbox {
                 .from(OUTBOX_EVENTS)
                 .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
                 .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))
-                // Events about a refund made elsewhere or a chargeback are ordered too. If that money is reassigned to
+                // Events about an external refund or a chargeback are ordered too. If that money is reassigned to
                 // another caller's payment, the new caller's events must not wait for the former caller's.
                 .and(earlier.CALLER.eq(OUTBOX_EVENTS.CALLER))
                 .where(OUTBOX_EVENTS.ID.in(ids(due)), earlier.NEXT_TRY_AT.isNotNull())

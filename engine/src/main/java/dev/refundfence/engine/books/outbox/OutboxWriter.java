@@ -21,9 +21,9 @@ public final class OutboxWriter {
     /**
      * Writes an event about a refund.
      *
-     * @param secondPaymentId null if the payment has only one id
-     * @param moved the amount paid, which may differ from the requested one; null if none was
-     * @param refundableMinor what was left of the payment; null unless the request is rejected as too large
+     * @param secondPaymentId null if the payment has only one ID
+     * @param moved the amount paid, which may differ from the requested one; null if nothing was paid
+     * @param refundableMinor the refundable balance; null unless the request was rejected for exceeding it
      */
     public static void publish(
             DSLContext sql,
@@ -42,8 +42,8 @@ public final class OutboxWriter {
     }
 
     /**
-     * Writes an event about money that left a payment outside our refunds. Events with the same {@code job_id} are delivered in order; here
-     * {@code job_id} is the negated id of {@code row}, so that it equals no refund's id.
+     * Writes an event about an external refund, a chargeback or a manual payout. Events with the same {@code job_id} are delivered in
+     * order. These events use the negated outflow ID as their {@code job_id}, so that it cannot collide with a refund's ID.
      */
     public static void publish(
             DSLContext sql,

@@ -19,7 +19,10 @@ import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Lets operators list undelivered events and retry dead ones, whose delivery was given up. Thread-safe. */
+/**
+ * Lets operators list the events that are not delivered yet, and retry undeliverable events. An event is undeliverable once its automatic
+ * retries have stopped.
+ */
 public final class UndeliveredEvents {
 
     private final Transactions transactions;
@@ -29,16 +32,16 @@ public final class UndeliveredEvents {
     }
 
     /**
-     * An undelivered event, as the review API lists it.
+     * An undelivered event, as the operator API lists it.
      *
-     * @param eventId its {@code webhook-id} header
-     * @param operationKey the operation key of its refund; for money that left a payment outside our refunds, that money's reference; empty
-     *     for a batch
+     * @param eventId the value of its {@code webhook-id} header
+     * @param operationKey the refund's operation key. For an external refund, chargeback or manual payout, this is the outflow's reference.
+     *     Empty for a batch
      * @param happenedAt when the change was made
-     * @param tries the number of tries since it was created or an operator last retried it
-     * @param lastError why the last try failed; null if none did
-     * @param nextTryAt when it is due; null if it is dead
-     * @param deadAt when it was given up; null if it is still tried
+     * @param tries the number of tries since the event was created, or since an operator last retried it
+     * @param lastError why the last try failed; null if no try has failed
+     * @param nextTryAt when the next try is due; null if the event is undeliverable
+     * @param deadAt when the event became undeliverable; null while it is still being retried
      */
     public record UndeliveredEvent(
             long id,
@@ -57,18 +60,18 @@ public final class UndeliveredEvents {
         return page(OUTBOX_EVENTS.NEXT_TRY_AT, after, limit);
     }
 
-    /** Events that were given up, the longest dead first. {@code after}: as in {@link #waiting}. */
-    public List<UndeliveredEvent> dead(@Nullable PageCursor after, int limit) {
+    /** Undeliverable events, in the order in which their retries stopped. {@code after} is null for the first page. */
+    public List<UndeliveredEvent> undeliverable(@Nullable PageCursor after, int limit) {
         return page(OUTBOX_EVENTS.DEAD_AT, after, limit);
     }
 
     /**
-     * Makes dead events due again with their tries reset; later undelivered events of the same refund wait for them.
-     * The audit log says who did it and why. Skips events that are not dead, so it is idempotent.
+     * Schedules undeliverable events for delivery again, and resets their tries. Later undelivered events of the same refund wait for them.
+     * The operator and the reason are written to the audit log. Other events are skipped, so the call is idempotent.
      *
-     * @return how many were dead
+     * @return the number of events that were rescheduled
      */
-    public int retryDeadEvents(List<String> eventIds, String operator, String reason) {
+    public int retryUndeliverable(List<String> eventIds, String operator, String reason) {
         return transactions.write(sql -> {
             List<OutboxEventsRecord> dead = sql.selectFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.EVENT_ID.in(eventIds), OUTBOX_EVENTS.DEAD_AT.isNotNull())
@@ -76,7 +79,7 @@ public final class UndeliveredEvents {
                     .fetch();
             Instant now = DatabaseClock.read(sql);
             for (OutboxEventsRecord event : dead) {
-                // Null for an event about a batch, or about money that left a payment outside our refunds.
+                // Null for an event about a batch, an external refund, a chargeback or a manual payout.
                 ActionTarget refund = sql.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
                         .map(ActionTarget::refund)
                         .orElse(null);

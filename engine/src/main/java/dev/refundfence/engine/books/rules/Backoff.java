@@ -27,7 +27,10 @@ public final class Backoff {
         return shorter(MIN_WAIT.multipliedBy(1L << doublings), MAX_WAIT);
     }
 
-    /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
+    /**
+     * Returns a delay equal to the elapsed time, between one second and one hour. Use it for retries that become less and less likely to
+     * succeed.
+     */
     public static Duration equalToElapsed(Duration elapsed) {
         return longer(MIN_WAIT, shorter(elapsed, LONGEST_RETRY_AFTER));
     }

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.books.rules;
 
-import dev.refundfence.engine.books.rules.PaymentBooks.Booking;
 import dev.refundfence.engine.books.rules.PaymentBooks.Case;
+import dev.refundfence.engine.books.rules.PaymentBooks.RecordedPayout;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
@@ -16,10 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the cases of one payment: the questions about its money that operators must decide. An outflow is money that went back to the
- * customer, such as a refund or a chargeback. Pure.
- */
+/** Computes a payment's cases: the problems with its money that operators must resolve, such as a refund that was paid twice. */
 record CaseRules(PaymentBooks books) {
 
     List<Case> cases() {
@@ -27,7 +24,8 @@ record CaseRules(PaymentBooks books) {
         for (Refund refund : books.refunds()) {
             CaseReason reason = closedRefundMismatch(refund);
             if (reason != null && reason != CaseReason.PAID_TWICE) {
-                String fingerprint = refund.state() + " " + refund.booking() + " " + payoutsFingerprint(refund)
+                // A stored digest is computed from this string. Changing how any part prints reopens accepted cases.
+                String fingerprint = refund.state() + " " + refund.recordedPayout() + " " + payoutsFingerprint(refund)
                         + reversalsFingerprint();
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), fingerprint));
             }
@@ -53,7 +51,7 @@ record CaseRules(PaymentBooks books) {
                     new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
         }
 
-        // If more than the payment has left, that case already shows the external money.
+        // If more money has left than was captured, the exceeds_captured case already covers the external money.
         books.refunds().stream()
                 .filter(refund -> closedRefundMismatch(refund) == CaseReason.PAID_TWICE
                         || (excess <= 0 && mayBePaidTwice(refund)))
@@ -63,8 +61,9 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * A text that changes with the confirmed outflows that may have paid this refund. A case that operators have closed by accepting it
-     * opens again when this text changes. For example, they accept two payouts for one refund while one is pending, and that one arrives.
+     * Returns a string that changes whenever the confirmed outflows that may have paid this refund change. An accepted case reopens when
+     * the string changes. For example, operators accept two payouts for one refund while one is still pending, and the pending payout then
+     * succeeds.
      */
     private String payoutsFingerprint(@Nullable Refund refund) {
         return Stream.concat(
@@ -78,13 +77,14 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * A text that changes whenever an outflow fails or comes back, or another requester's refund ends unpaid. Operators may
-     * have accepted a case because they counted on that money, so the case must then open again.
+     * Returns a string that changes whenever an outflow fails or is returned, or another requester's refund finishes unpaid. Operators may
+     * have accepted a case because they were relying on that money, so the case must reopen.
      */
     private String reversalsFingerprint() {
         return books.outflows().stream()
                         .filter(outflow -> !outflow.lowersBalance() && outflow.kind() != OutflowKind.UNEXPLAINED)
-                        // Nobody can have counted on a report that was never confirmed, such as a file's false line.
+                        // Nobody can have relied on a report that was never confirmed, such as an incorrect settlement
+                        // line.
                         .filter(outflow -> outflow.confirmedAt() != null)
                         .map(outflow -> outflow.id() + " " + outflow.status().proven())
                         .toList()
@@ -101,7 +101,7 @@ record CaseRules(PaymentBooks books) {
                 && books.duplicateRule().mayBePaidTwice(refund);
     }
 
-    /** The payment's one case of this kind. If operators accept it, further money that we did not pay opens it again. */
+    /** Builds the payment's only {@code paid_twice} case. If operators accept it, any further money that we did not send reopens it. */
     private Case paidTwiceCase(Refund refund) {
 
         List<Outflow> payouts = Stream.concat(
@@ -137,11 +137,11 @@ record CaseRules(PaymentBooks books) {
         }
 
         Outflow solePayout = paid.getFirst();
-        Booking booking = refund.booking();
-        if (booking != null) {
-            boolean matchesBooking = books.isPayoutReportedToCaller(solePayout)
-                    && (solePayout.amount() == null || booking.moved().equals(solePayout.amount()));
-            if (!matchesBooking || mayRefundIdBeMistyped(solePayout)) {
+        RecordedPayout recordedPayout = refund.recordedPayout();
+        if (recordedPayout != null) {
+            boolean matchesRecordedPayout = books.isPayoutReportedToCaller(solePayout)
+                    && (solePayout.amount() == null || recordedPayout.moved().equals(solePayout.amount()));
+            if (!matchesRecordedPayout || mayRefundIdBeMistyped(solePayout)) {
                 return CaseReason.RECORDED_REFUND_MISMATCH;
             }
             return solePayout.isPending() && !solePayout.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
@@ -150,9 +150,11 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * A refund that ends as paid another way has seen all external money of that moment. For example, operators answer "already paid"
-     * because of a dashboard refund of 30.00. If that refund fails, less of that money is left than they saw. Later money may be for
-     * anything, so it does not count. A chargeback of the whole payment covers the refund in any case.
+     * Whether the external money that justified closing a refund as "paid another way" is still there. For example, operators choose
+     * "already paid" because of a dashboard refund of 30.00. If that dashboard refund later fails, the customer is unpaid after all.
+     *
+     * <p>Money that left after the refund was closed does not count, because it may be for something else. A chargeback of the whole
+     * payment always covers the refund.
      */
     private boolean isStillPaidByExternalMoney(Refund refund) {
 
@@ -178,10 +180,13 @@ record CaseRules(PaymentBooks books) {
         if (!refund.isReportedToCallerAsPaid() || isStillPaidByExternalMoney(refund)) {
             return 0;
         }
-        Booking booking = refund.booking();
-        long reportedPaid = booking != null
-                        && booking.moved().currency().equals(books.captured().currency())
-                ? booking.moved().minor()
+        RecordedPayout recordedPayout = refund.recordedPayout();
+        long reportedPaid = recordedPayout != null
+                        && recordedPayout
+                                .moved()
+                                .currency()
+                                .equals(books.captured().currency())
+                ? recordedPayout.moved().minor()
                 : refund.amountMinor();
         long paid = Stream.concat(
                         confirmedOutflowsOf(refund).stream(),
@@ -193,15 +198,15 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * Whether the refund id from an operator or a file may be mistyped: the provider never confirmed it, and names another id for the same
-     * refund.
+     * Whether the refund ID from an operator or a file may be mistyped: the provider never confirmed it, and reports a different ID for the
+     * same refund.
      */
-    private boolean mayRefundIdBeMistyped(Outflow booked) {
-        return booked.status().proven() == null
-                && booked.source().isSettlementFileOrOperator()
+    private boolean mayRefundIdBeMistyped(Outflow payout) {
+        return payout.status().proven() == null
+                && payout.source().isSettlementFileOrOperator()
                 && books.outflows().stream()
                         .anyMatch(other -> other.hasProviderRefundId()
-                                && Objects.equals(other.paysRefundId(), booked.paysRefundId())
+                                && Objects.equals(other.paysRefundId(), payout.paysRefundId())
                                 && !other.source().isSettlementFileOrOperator());
     }
 

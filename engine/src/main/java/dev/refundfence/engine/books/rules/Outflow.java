@@ -10,18 +10,18 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One movement of money from a payment back to its customer, whoever caused it: a refund, a chargeback or a bank transfer
- * (docs/explanation/outflows.md). The <em>caller</em> is the service that requests refunds, such as a shop. Times are the database's.
+ * One movement of money from a payment back to its customer, whoever caused it: a refund, a chargeback or a manual payout
+ * (docs/explanation/outflows.md). A manual payout has the kind {@code TRANSFER}. Times come from the database's clock.
  *
- * @param reference the provider's id of the refund or dispute, or our own name for a transfer
- * @param paysRefundId the row id of our refund that this money belongs to; null if none
- * @param assigned whether we did not send it, and an operator or the caller has said that it pays that refund
- * @param amount as reported; null if unknown
- * @param watched whether we keep polling the provider for it even after its confirmation. Set when an operator's decision was about it or
- *     counted on its money, or when the provider's list of refunds has lacked it
- * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
- * @param countedAt since when it is deducted from what is refundable; null if it never was
- * @param confirmedAt when it last became {@code CONFIRMED}; null if never
+ * @param reference the provider's ID of the refund or dispute, or an ID that we generated for a manual payout
+ * @param paysRefundId the row ID of our refund that this money pays; null if there is none
+ * @param assigned true if we did not send this money, but an operator or the caller has said that it pays that refund
+ * @param amount the reported amount; null if unknown
+ * @param watched whether we keep polling the provider even after the outflow is confirmed. Set when an operator's decision concerned or
+ *     relied on the outflow, or when it was missing from the provider's list of refunds
+ * @param createdNoLaterThan a time by which the provider had created the outflow, rounded down to the provider's precision; null if unknown
+ * @param countedAt when the outflow was deducted from the refundable balance; null if it never was
+ * @param confirmedAt when the outflow last became {@code CONFIRMED}; null if it never did
  */
 public record Outflow(
         long id,
@@ -38,7 +38,7 @@ public record Outflow(
         @Nullable Instant confirmedAt) {
 
     /**
-     * The reference of an {@link OutflowKind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
+     * The reference of an {@link OutflowKind#UNEXPLAINED} outflow. {@code cause}: a dispute's ID, an event's type, or null.
      */
     public static String unexplainedReference(String providerPaymentId, @Nullable String cause) {
         return cause == null ? providerPaymentId : providerPaymentId + " " + cause;
@@ -50,15 +50,15 @@ public record Outflow(
     }
 
     /**
-     * Whether the caller has declared it as an earlier refund by another system. For example, a caller registers a ticket
-     * with the 15.00 that its old system gave back, and then asks for 15.00 under a new key. The old refund lowers the
-     * balance, but the shop's new request has seen it, and so is no possible duplicate.
+     * Whether the caller declared this outflow as an earlier refund made by another system. For example, a caller registers a ticket
+     * together with the 15.00 that its old system refunded, and then requests 15.00 under a new key. The old refund lowers the balance. The
+     * shop already knows about it, so the new request is not a possible duplicate.
      */
     public boolean isHistory() {
         return source == ReportSource.HISTORY;
     }
 
-    /** Whether {@code reference} is the provider's id of this refund, and not a name that we made up because we were given none. */
+    /** Whether {@code reference} is the provider's ID of this refund, and not an ID that we generated. */
     public boolean hasProviderRefundId() {
         return kind == OutflowKind.REFUND && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
@@ -68,13 +68,13 @@ public record Outflow(
         return kind == OutflowKind.DISPUTE && source == ReportSource.CALLER;
     }
 
-    /** The start of the {@code reference} of every bank transfer that operators record. */
+    /** The prefix of the {@code reference} of every manual payout that operators record. */
     private static final String TRANSFER_PREFIX = "resolution-";
 
-    /** The start of the {@code reference} of every transfer that a caller declares as an earlier refund. */
+    /** The prefix of the {@code reference} of every manual payout that a caller declares as an earlier refund. */
     public static final String DECLARED_TRANSFER_PREFIX = ParsedRefund.LOCAL_ID_PREFIX + "transfer-";
 
-    /** The {@code reference} of a bank transfer. {@code proposalId}: the id of the operator's decision that recorded it. */
+    /** The {@code reference} of a manual payout. {@code proposalId}: the ID of the operator's decision that recorded it. */
     public static String transferReference(long proposalId) {
         return TRANSFER_PREFIX + proposalId;
     }
@@ -100,24 +100,24 @@ public record Outflow(
         return kind == OutflowKind.TRANSFER && paysRefundId != null;
     }
 
-    /** Whether the provider has last shown it as on its way, or a dispute as open. */
+    /** Whether the provider last reported the refund as pending, or the dispute as open. */
     public boolean isPending() {
         return status.proven() == ReportedRefund.Status.PENDING;
     }
 
-    /** Whether we had heard of this money, or the provider had paid it, before that time. */
+    /** Whether this outflow was reported to us, or created at the provider, before the given time. */
     public boolean wasPaidOrKnownBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
     }
 
-    /** Whether it has failed or operators dismissed it, but a webhook that no lookup has checked yet says otherwise. */
+    /** Whether the outflow failed or was dismissed by operators, but an unverified webhook says otherwise. */
     public boolean isReversedButContradicted() {
         OutflowStatus.OpenHint hint = status.openHint();
         return !lowersBalance() && hint != null && !hint.refutable() && status.hasContradictingHint();
     }
 
-    /** Whether we took it as paid, but an unchecked webhook or other report gives another status than "succeeded". */
-    public boolean mayHaveComeBack() {
+    /** Whether the outflow is recorded as paid, but an unverified report gives a status other than "succeeded". */
+    public boolean mayHaveBeenReturned() {
         OutflowStatus.OpenHint hint = status.openHint();
         return isConfirmed() && hint != null && hint.reportedStatus() != ReportedRefund.Status.SUCCEEDED;
     }
@@ -131,7 +131,7 @@ public record Outflow(
                 && hint.reportedStatus() == ReportedRefund.Status.UNKNOWN;
     }
 
-    /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
+    /** Whether operators dismissed the outflow even though the provider last reported it as paid or pending. */
     private boolean isDismissedButShownPaid() {
         return !lowersBalance()
                 && !isCallerReportedChargeback()
@@ -139,7 +139,7 @@ public record Outflow(
                 && status.proven() != ReportedRefund.Status.FAILED;
     }
 
-    /** Whether the outflow must be looked up: it is pending, has an unchecked report, or is {@code watched}. */
+    /** Whether the outflow must be looked up: it is pending, has an unverified report, or is {@code watched}. */
     public boolean needsLookup() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedChargeback();
         return status.needsLookup()
@@ -148,7 +148,10 @@ public record Outflow(
                         && (lowersBalance() || isDismissedButShownPaid() || isDismissedUnproven));
     }
 
-    /** A text that changes when the money or its unchecked reports change, to detect that an operator decided on outdated data. */
+    /**
+     * Returns a string that changes when the outflow or its unverified reports change. Used to detect that an operator decided on stale
+     * data.
+     */
     public String fingerprint() {
         return moneyFingerprint() + " " + status.hasContradictingHint();
     }
@@ -157,16 +160,18 @@ public record Outflow(
         return id + " " + state() + " " + amount + " " + paysRefundId + " " + status.proven();
     }
 
-    /** For people, such as {@code refund re_1 of 25.00 EUR}. */
+    /** Describes the outflow for use in messages, such as {@code refund re_1 of 25.00 EUR}. */
     public String describe() {
         if (source == ReportSource.UNCOLLECTED) {
             return "an uncollected amount (" + uncollectedEventType() + ")";
         }
         String of = amount == null ? "" : " of " + amount;
-        return kind == OutflowKind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
+        return kind == OutflowKind.UNEXPLAINED
+                ? "an unidentified refund or chargeback" + of
+                : kind.word() + " " + reference + of;
     }
 
-    /** Adds two amounts up to a cap, so that a file with thousands of huge false amounts cannot overflow the sum. */
+    /** Adds two amounts up to a cap, so that a file with thousands of huge, incorrect amounts cannot overflow the sum. */
     static long cappedSum(long sum, long minor) {
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }

@@ -12,16 +12,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about one outflow (a refund, chargeback or transfer), and how reports and operators change that. A <em>proof</em> is a
- * report that we trust, such as the response to our own call. A <em>hint</em>, such as most webhooks or a file's line, must be checked by a
- * lookup at the provider. All methods are pure, and {@code now} is database time.
+ * What we know about one {@link Outflow}, and how reports and operators change that. A <em>proof</em> is a report that we trust, such as
+ * the response to our own call. A <em>hint</em> is a report that a lookup at the provider must verify, such as most webhooks or a line in a
+ * settlement file. In every method, {@code now} is database time.
  *
- * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still lowers the balance. A lookup then
- * proves the failure, which reverses the outflow. If no lookup answers for a day, the hint is overdue, and operators must decide.
+ * <p>For example, a webhook says that a confirmed refund has failed. That is only a hint, so the refund still lowers the balance. A lookup
+ * then proves the failure, which reverses the outflow. If no lookup succeeds for a day, the hint is overdue and operators must decide.
  *
  * @param proven the status in the provider's latest proof; null if there is none
- * @param overruled whether operators have set the state, or have named this outflow as the money that paid a refund
- * @param openHint the hint that no proof has answered; null if there is none
+ * @param overruled whether operators have set the state, or have recorded this outflow as paying a refund
+ * @param openHint the hint that still needs to be verified; null if there is none
  */
 public record OutflowStatus(
         OutflowState state,
@@ -47,8 +47,8 @@ public record OutflowStatus(
             if (reportedStatus == Status.FAILED && newStatus != Status.FAILED) {
                 return this;
             }
-            // A hint of a success does not replace the earlier hint's status, such as "pending". If it did, a delayed,
-            // older proof of success would close the merged hint, and no lookup would ever check the earlier one.
+            // A hint of a success does not replace an earlier hint's status, such as "pending". Otherwise a delayed,
+            // older proof of success would close the merged hint, and no lookup would ever verify the earlier hint.
             if (newStatus == Status.SUCCEEDED) {
                 return new OpenHint(reportedStatus, newIsRefutable && refutable, since, 0, overdue);
             }
@@ -62,8 +62,8 @@ public record OutflowStatus(
                     : new OpenHint(reportedStatus, refutable, since, denials + 1, overdue);
         }
 
-        // A hint is refuted by as many contradicting lookups, over as long a time, as this provider needs before its
-        // "not found" is trusted.
+        // Refuting a hint takes the same number of lookups, over the same period, as trusting this provider's "not
+        // found".
         private boolean isRefuted(LookupPromise lookupGuarantees, Instant now) {
             return denials >= lookupGuarantees.notFoundTimes()
                     && !now.isBefore(
@@ -76,19 +76,19 @@ public record OutflowStatus(
     }
 
     /**
-     * Whether an unchecked report (hint) contradicts our records. A hint of a failure does not if the outflow is already reversed. Such a
-     * hint stays open all the same, because an older report of the success may still arrive.
+     * Whether an open hint contradicts our records. A hint of a failure is no contradiction if the outflow is already reversed. That hint
+     * stays open anyway, because an older report of the success may still arrive.
      */
     public boolean hasContradictingHint() {
         return openHint != null && !(state == OutflowState.REVERSED && openHint.reportedStatus() == Status.FAILED);
     }
 
-    /** Whether an unchecked report that contradicts our records has waited so long for a lookup's answer that operators must decide. */
+    /** Whether a hint that contradicts our records has gone unverified for so long that operators must decide. */
     public boolean isOverdue() {
         return openHint != null && openHint.overdue() && hasContradictingHint();
     }
 
-    /** Whether operators have confirmed the outflow, the provider has proven nothing, and no report has put it in doubt since. */
+    /** Whether operators have confirmed the outflow, and there is neither a proof from the provider nor an open hint. */
     public boolean isConfirmedOnlyByOperators() {
         return state == OutflowState.CONFIRMED && overruled && proven == null && openHint == null;
     }
@@ -98,12 +98,12 @@ public record OutflowStatus(
     }
 
     /**
-     * The status after an unverified report (hint), which can make an outflow lower the refundable balance, but can never reverse it.
+     * Returns the status after a hint. A hint can make an outflow lower the refundable balance, but can never reverse the outflow.
      *
-     * <p>If operators have dismissed the outflow, the provider's own webhook makes it lower the balance again, provided that there was no
-     * proof before, or the webhook reports a success: the money may have come back, and left again.
+     * <p>If operators dismissed the outflow, a webhook from the provider makes it lower the balance again in two cases: there was no
+     * earlier proof, or the webhook reports a success. The money may have been returned and then paid again.
      *
-     * @param failureIsFinal false if the provider may execute a failed refund again
+     * @param failureIsFinal false if the provider may retry a failed refund
      */
     public OutflowStatus afterHint(Status reported, boolean refutable, boolean failureIsFinal, Instant now) {
         // A hint of "pending" after a proof is always checked. A refund whose bank transfer bounces goes from succeeded
@@ -131,8 +131,8 @@ public record OutflowStatus(
     }
 
     /**
-     * The status after a settlement file's line about this dispute. If the provider has already proven the loss, the
-     * line may be a further chargeback, so a lookup is due.
+     * The status after a settlement file's line about this dispute. If the provider has already proven the loss, the line may be a further
+     * chargeback, so a lookup is needed.
      */
     public OutflowStatus afterChargebackLine(Instant now) {
         return state == OutflowState.CONFIRMED && proven != null && openHint == null
@@ -158,8 +158,8 @@ public record OutflowStatus(
         }
         boolean operatorsDecisionStands = overruled && shown == proven;
         // Example: a refund of 30.00 fails, and operators confirm that it was paid after all. A webhook, or the lookup
-        // that checks their decision, then shows a failure. That may be a second return or still the first, so the
-        // 30.00 still count, and operators must decide again.
+        // that verifies their decision, then shows a failure. We cannot know whether that is the old failure or a new
+        // one, so the 30.00 stays deducted and operators must decide again.
         if (operatorsDecisionStands && isConfirmedAgainstFailure() && openHint != null && !openHint.refutable()) {
             return withOpenHint(new OpenHint(Status.FAILED, false, openHint.since(), 0, true));
         }
@@ -168,8 +168,8 @@ public record OutflowStatus(
                 && (openHint.reportedStatus() == Status.FAILED
                         || openHint.reportedStatus() == Status.UNKNOWN
                         || (openHint.reportedStatus() == Status.PENDING && shown == Status.SUCCEEDED));
-        // Operators dismissed the outflow before its first proof came. They may have seen the money come back since, so
-        // the outflow lowers the balance, and their dismissal becomes a hint of a failure that lookups check.
+        // Operators dismissed the outflow before its first proof arrived, perhaps because they saw the money being
+        // returned. Deduct the outflow, and turn their dismissal into a hint of a failure for lookups to verify.
         if (overruled && state == OutflowState.REVERSED && proven == null && !failed) {
             return new OutflowStatus(
                     OutflowState.CONFIRMED, shown, false, new OpenHint(Status.FAILED, true, now, 0, false));
@@ -181,19 +181,19 @@ public record OutflowStatus(
                 hintMayBeNewer ? openHint : null);
     }
 
-    /** The status after a lookup that began after the newest hint, and found the outflow. */
+    /** The status after a lookup that started after the newest hint and found the outflow. */
     public OutflowStatus afterFound(Status shown, boolean failureIsFinal, ProviderContract contract, Instant now) {
         if (shown == Status.UNKNOWN) {
-            return afterUnansweredLookup(contract, now);
+            return afterInconclusiveLookup(contract, now);
         }
         // The provider's API can lag behind the dashboard in which operators have seen the payout.
         if (shown == Status.FAILED && awaitsCheckOfConfirmation() && mayLookupShowOldData(contract, now)) {
             return this;
         }
-        // Example: the provider answers "failed", and a lookup then shows "succeeded". When the provider's visibility
-        // delay has passed, so that the lookup cannot be showing old data, we treat the money as paid, although the
-        // provider has promised that its failures are final. If operators have confirmed the money already, the
-        // lookup only agrees with them. Its proof must replace the failure, or a second return would not be news.
+        // Example: the provider responds "failed", and a later lookup shows "succeeded". Once the provider's visibility
+        // delay has passed, the lookup cannot be stale. We then treat the money as paid, even though the provider
+        // promises that failures are final. If operators have already confirmed the money, the lookup merely agrees
+        // with them. Its proof must still replace the failure, or we would not notice if the money is returned again.
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
             boolean mayBeStale = openHint == null
                     ? !isConfirmedAgainstFailure()
@@ -213,7 +213,7 @@ public record OutflowStatus(
         OpenHint contradictedHint = remainingHint.afterContradictingLookup(contract.lookup(), now);
         return contradictedHint.refutable() && contradictedHint.isRefuted(contract.lookup(), now)
                 ? after.withOpenHint(null)
-                : after.withOpenHint(contradictedHint).afterUnansweredLookup(contract, now);
+                : after.withOpenHint(contradictedHint).afterInconclusiveLookup(contract, now);
     }
 
     /**
@@ -224,22 +224,22 @@ public record OutflowStatus(
      */
     public OutflowStatus afterNotFound(boolean refutable, ProviderContract contract, Instant now) {
         if (openHint == null || !refutable || proven != null) {
-            return afterUnansweredLookup(contract, now);
+            return afterInconclusiveLookup(contract, now);
         }
         OpenHint contradictedHint = openHint.afterContradictingLookup(contract.lookup(), now);
         if (!contradictedHint.isRefuted(contract.lookup(), now)) {
             return withOpenHint(contradictedHint);
         }
-        // Operators may have confirmed a real refund under a mistyped id, so only operators may reverse it.
+        // Operators may have confirmed a real refund under a mistyped ID, so only operators may reverse it.
         return state == OutflowState.CONFIRMED
                 ? withOpenHint(contradictedHint.asOverdueHint())
                 : new OutflowStatus(OutflowState.REVERSED, null, overruled, null);
     }
 
     /**
-     * The status after a lookup has found an entry that is probably no refund, such as the released rest of a partial capture at Stripe.
-     * The outflow is forgotten, unless a proof or two operators have confirmed it. Operators must review their confirmation if the outflow
-     * has an open hint, or the entry is of another payment.
+     * The status after a lookup found an entry that is probably not a refund, such as the released remainder of a partial capture at
+     * Stripe. The outflow is discarded, unless a proof or two operators have confirmed it. Operators must review their confirmation if the
+     * outflow has an open hint, or if the entry belongs to another payment.
      */
     public OutflowStatus afterNotARefund(boolean ofAnotherPayment, Instant now) {
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
@@ -254,25 +254,26 @@ public record OutflowStatus(
         return ofAnotherPayment ? withOpenHint(new OpenHint(Status.SUCCEEDED, true, now, 0, true)) : this;
     }
 
-    /** The status after a lookup that got no answer, or where the provider has no lookup. */
-    public OutflowStatus afterUnansweredLookup(ProviderContract contract, Instant now) {
+    /** The status after a lookup got no response, or when the provider does not support lookups. */
+    public OutflowStatus afterInconclusiveLookup(ProviderContract contract, Instant now) {
         if (openHint == null || openHint.overdue()) {
             return this;
         }
-        // Drop two kinds of hint that are nearly always just outdated. The first contradicts a final failure, and is
-        // from a person or a file, or the provider has no lookup. The second says "pending" after a success, and the
-        // provider has no lookup.
+        // Drop two kinds of hint that are nearly always just stale:
+        // 1. The hint contradicts a final failure, and either came from an operator or a file, or cannot be looked up.
+        // 2. The hint says "pending" after a success, and cannot be looked up.
         boolean canLookUp = !contract.lookup().ways().isEmpty();
-        boolean hasFailedForGood =
+        boolean hasFailedPermanently =
                 state == OutflowState.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
-        if ((hasFailedForGood && (openHint.refutable() || !canLookUp))
+        if ((hasFailedPermanently && (openHint.refutable() || !canLookUp))
                 || (state == OutflowState.CONFIRMED && isReportedPendingAfterSuccess() && !canLookUp)) {
             return withOpenHint(null);
         }
         if (now.isBefore(openHint.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
-        // Keep looking up a refund id that only operators or a file gave: a later answer may show that it is mistyped.
+        // Keep looking up a refund ID that only operators or a file gave: a later response may show that it is
+        // mistyped.
         if (state == OutflowState.CONFIRMED
                 && proven == null
                 && openHint.refutable()
@@ -286,7 +287,7 @@ public record OutflowStatus(
         return withOpenHint(cannotChangeBalance ? null : openHint.asOverdueHint());
     }
 
-    /** A copy whose open hint is overdue at once, so that operators are asked to decide. A lookup can still settle the hint. */
+    /** Returns a copy whose open hint is already overdue, so that operators must decide. A lookup can still resolve the hint. */
     public OutflowStatus withOverdueHint() {
         return withOpenHint(openHint == null ? null : openHint.asOverdueHint());
     }
@@ -299,8 +300,8 @@ public record OutflowStatus(
     /**
      * The status after two operators have confirmed a refund. If they overrule a proven failure, a lookup must check their decision.
      *
-     * <p>For example, a refund of 30.00 fails, and operators then see it paid in the dashboard. If the lookup still shows the failure,
-     * the money may have come back a second time, so they are asked once more. Their answer to that question stands.
+     * <p>For example, a refund of 30.00 fails, and operators then see it paid in the dashboard. If the lookup still shows the failure, the
+     * money may have been returned a second time, so operators are asked to confirm once more. Their second decision stands.
      */
     public OutflowStatus afterOperatorsConfirmRefund(ProviderContract contract, Instant now) {
         OutflowStatus confirmed = afterOperatorDecision(OutflowState.CONFIRMED);
@@ -312,9 +313,11 @@ public record OutflowStatus(
     }
 
     /**
-     * The status in the latest proof; null if there is no proof. Also null if the proof was of a failure, and a later hint has made the
-     * outflow lower the balance again, or contradicts that failure and is overdue, or if no lookup has answered the check of a
-     * confirmation in time. The next failure that the provider shows is then news.
+     * Returns the status in the latest proof, or null if there is no proof.
+     *
+     * <p>Also returns null for a proven failure that is now in question, so that the next failure from the provider counts as a new one. A
+     * failure is in question if a later hint made the outflow lower the balance again, if a hint that contradicts it is overdue, or if the
+     * lookup that verifies the operators' confirmation is overdue.
      */
     private @Nullable Status currentProof() {
         boolean isContradicted = state == OutflowState.REPORTED
@@ -327,7 +330,7 @@ public record OutflowStatus(
         return state == OutflowState.CONFIRMED && proven == Status.FAILED;
     }
 
-    /** Whether the hint that {@link #afterOperatorsConfirmRefund} has opened is still unanswered. */
+    /** Whether the hint that {@link #afterOperatorsConfirmRefund} opened is still unverified. */
     private boolean awaitsCheckOfConfirmation() {
         return isConfirmedAgainstFailure() && openHint != null && openHint.reportedStatus() == Status.UNKNOWN;
     }
@@ -337,9 +340,7 @@ public record OutflowStatus(
                 && now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
     }
 
-    /**
-     * The status after operators have said that this outflow paid a refund. If it was unconfirmed, a hint is opened to get it looked up.
-     */
+    /** The status after operators recorded this outflow as paying a refund. An unconfirmed outflow gets a hint, which triggers a lookup. */
     public OutflowStatus afterOperatorsAssignToRefund(Instant now) {
         if (state == OutflowState.CONFIRMED) {
             return new OutflowStatus(state, proven, true, openHint);
@@ -352,7 +353,7 @@ public record OutflowStatus(
                 mayHaveFailed ? openHint : new OpenHint(Status.SUCCEEDED, true, now, 0, false));
     }
 
-    /** Forgets that the provider showed "pending", for when operators have seen an outcome that no lookup could confirm. */
+    /** Discards a proven "pending" status. Used when operators have seen a result that no lookup could confirm. */
     public OutflowStatus withoutPendingProof() {
         return proven == Status.PENDING ? new OutflowStatus(state, null, overruled, openHint) : this;
     }

@@ -22,26 +22,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One payment's refunds and outflows (the money that has gone back to the customer), and what follows from them: its balance, the questions
- * that operators must decide (cases), and possible duplicates ({@link DuplicateRule}). The <em>caller</em> is the service that
- * requests refunds, such as a shop. Pure and immutable. Amounts are minor units of the payment's currency.
+ * One payment's refunds and {@linkplain Outflow outflows}, and everything computed from them: the balance, the cases for operators and
+ * possible duplicates ({@link DuplicateRule}). Immutable. Amounts are minor units of the payment's currency.
  *
- * <p>To load fewer rows, a payment {@linkplain #isPlain() with only ordinary refunds} may have some of them only as a sum. For example, of
- * 2,000 succeeded refunds of 1.00 and one that is being sent, only that one is loaded, and 2,000.00 are {@link SummedRefunds}.
+ * <p>To load fewer rows, a payment {@linkplain #isPlain() with only ordinary refunds} may hold some of its refunds only as a sum. For
+ * example, if 2,000 refunds of 1.00 have succeeded and one more is being sent, only the last one is loaded. The other 2,000.00 is in
+ * {@link SummedRefunds}.
  */
 public final class PaymentBooks {
 
     /**
-     * One refund request of the payment, and what became of it.
+     * One refund request for the payment, and its outcome.
      *
-     * @param seenMinor how much external money its requester or operators have seen; see {@link DuplicateRule}
-     * @param sent whether we have begun to send it to the provider
-     * @param noSendExecuted whether the provider is known to have carried out none of our requests to pay it; false if we made none
-     * @param lastUnansweredAt the start of our latest request to pay it that got no answer; null if there is no such request
-     * @param rejected whether it was rejected at acceptance, so that it was never owed
-     * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
-     * @param booking the provider's refund that we reported to its caller; null unless it has succeeded
-     * @param closedAt null while it is open
+     * @param seenMinor how much external money the requester or operators have seen; see {@link DuplicateRule}
+     * @param sent whether we have started sending the refund to the provider
+     * @param noSendExecuted whether we know that the provider executed none of our sends; false if there were no sends
+     * @param lastUnansweredAt when the latest send without a response started; null if there is no such send
+     * @param rejected whether the request was rejected at intake, so that the money was never owed
+     * @param endedUnpaid whether the refund was accepted, and we have at some point reported to the caller that the provider did not pay it
+     * @param recordedPayout the provider refund that we reported to the caller; null unless the refund has succeeded
+     * @param closedAt null while the refund is open
      */
     public record Refund(
             long id,
@@ -55,7 +55,7 @@ public final class PaymentBooks {
             @Nullable Instant lastUnansweredAt,
             boolean rejected,
             boolean endedUnpaid,
-            @Nullable Booking booking,
+            @Nullable RecordedPayout recordedPayout,
             Instant createdAt,
             @Nullable Instant closedAt) {
 
@@ -76,11 +76,11 @@ public final class PaymentBooks {
         }
 
         /**
-         * Whether it has ended, and the provider has rejected every send: in its response, or later by failing the refund that it had taken.
+         * Whether the refund has finished and the provider has declined every send, either in its response or by failing the refund later.
          *
-         * @param own all of this refund's outflows, the reversed ones too
+         * @param own all of this refund's outflows, including reversed ones
          */
-        boolean hasEndedRejectedByProvider(List<Outflow> own) {
+        boolean hasFinishedAsDeclined(List<Outflow> own) {
             boolean haveAllFailed = own.stream()
                     .allMatch(outflow -> !outflow.lowersBalance()
                             && outflow.status().proven() == ReportedRefund.Status.FAILED
@@ -91,21 +91,21 @@ public final class PaymentBooks {
         }
     }
 
-    /** The provider's id and amount under which a refund was recorded as paid. */
-    public record Booking(String providerRefundId, Money moved) {}
+    /** The provider's ID and amount under which a refund was recorded as paid. */
+    public record RecordedPayout(String providerRefundId, Money moved) {}
 
     /**
-     * The payment's balance.
+     * The parts of a payment's balance.
      *
-     * @param reserved the requested amounts of its open refunds
-     * @param refunded what its succeeded refunds have paid, as confirmed by the provider or by operators
-     * @param outside all other money that lowers the balance, such as dashboard refunds and chargebacks
-     * @param reported the part of {@code outside} for which we have only the word of a webhook, a file or one operator
-     * @param excess by how much reserved, refunded and outside together exceed the captured amount
+     * @param reserved the requested amounts of the open refunds
+     * @param refunded the amount paid by succeeded refunds, as confirmed by the provider or by operators
+     * @param external all other money that lowers the balance, such as dashboard refunds and chargebacks
+     * @param reported the unconfirmed part of {@code external}, known only from a webhook, a file or a single operator
+     * @param excess the amount by which the reserved, refunded and external amounts together exceed the captured amount
      */
-    public record BalanceBreakdown(long reserved, long refunded, long outside, long reported, long excess) {}
+    public record BalanceBreakdown(long reserved, long refunded, long external, long reported, long excess) {}
 
-    /** The most that the provider with this configured name refunds of the payment in total, in minor units. */
+    /** The maximum total that the provider will refund for this payment, in minor units. {@code provider} is its configured name. */
     public record ProviderLimit(String provider, long minor) {}
 
     /** The sums of the refunds that were not loaded: those that await their first send, and the succeeded ones. */
@@ -114,7 +114,7 @@ public final class PaymentBooks {
         public static final SummedRefunds NONE = new SummedRefunds(0, 0);
     }
 
-    /** A question for operators. If they accept the situation, it is raised again only when {@code fingerprint} changes. */
+    /** A problem that operators must resolve. If they accept it, it reopens only when {@code fingerprint} changes. */
     public record Case(
             CaseReason reason,
             @Nullable Long refundId,
@@ -125,7 +125,8 @@ public final class PaymentBooks {
     /**
      * An outflow with the details that the operators' pages and the APIs show beside it.
      *
-     * @param countedMinor by how much it lowers the balance, unless its refund has already reserved that; zero if it is reversed
+     * @param countedMinor the amount by which the outflow lowers the balance, unless its refund has already reserved that; zero if it is
+     *     reversed
      * @param operationKey the key of the refund that it pays; null if it pays none of ours
      */
     public record OutflowEntry(
@@ -136,11 +137,11 @@ public final class PaymentBooks {
         }
     }
 
-    /** Whether a webhook or other report contradicts our records, so that nothing is paid until we have fetched the payment. */
+    /** Whether we must fetch the payment from its provider because a report contradicts our records. Nothing is paid until we have. */
     public enum ReadState {
         NOT_NEEDED,
         AWAITED,
-        /** The payment cannot be fetched, or the provider has not answered in time, so operators must check it. */
+        /** The payment cannot be fetched, or the provider has not responded in time, so operators must check it. */
         OVERDUE
     }
 
@@ -166,7 +167,7 @@ public final class PaymentBooks {
     }
 
     /**
-     * Takes copies. Each list must have its oldest element first.
+     * Copies the collections, which must be ordered oldest first.
      *
      * @param duplicateThresholdPercent see {@link DuplicateRule}
      */
@@ -216,7 +217,7 @@ public final class PaymentBooks {
                 captured, providerLimit, duplicateThresholdPercent, refunds(), changed, summedRefunds, readState);
     }
 
-    /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, less the refunds that are loaded. */
+    /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, minus the loaded refunds. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         BalanceBreakdown own = balance();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
@@ -225,8 +226,9 @@ public final class PaymentBooks {
     }
 
     /**
-     * A copy in which the refund is an operator's new request to pay its amount by hand, so that the gate can decide on it as on a send.
-     * The transfer that the operator's proposal has already recorded is left out. So is the provider's limit, which binds only the provider.
+     * Returns a copy in which the refund is replaced by an operator's new request for the same amount, so that the send rules can check a
+     * manual payout as if it were a send. The copy omits the manual payout that the operator's proposal has already recorded. It also omits
+     * the provider's limit, which does not apply to manual payouts.
      */
     public PaymentBooks withManualPayoutOf(Refund refund, long seenMinor) {
 
@@ -268,17 +270,17 @@ public final class PaymentBooks {
         return outflows;
     }
 
-    /** The payment's refund with this row id, which must exist. */
+    /** The payment's refund with this row ID, which must exist. */
     public Refund refund(long id) {
-        return Objects.requireNonNull(findRefund(id), "the refund is not of this payment");
+        return Objects.requireNonNull(findRefund(id), "the refund does not belong to this payment");
     }
 
     public Collection<Refund> refunds() {
         return refunds.values();
     }
 
-    /** The minor units of all outflows that lower the balance. May exceed the captured amount. */
-    public long givenBackMinor() {
+    /** The sum of all outflows that lower the balance. May exceed the captured amount. */
+    public long totalOutflowsMinor() {
         return sumCountedMinor(Outflow::lowersBalance);
     }
 
@@ -316,7 +318,7 @@ public final class PaymentBooks {
         return refund != null
                 && !refund.endedUnpaid()
                 && refund.matchesWhatWeSent(outflow, countedMinor(outflow))
-                && (refund.booking() == null || (isPayoutReportedToCaller(outflow) && !outflow.isPending()))
+                && (refund.recordedPayout() == null || (isPayoutReportedToCaller(outflow) && !outflow.isPending()))
                 && unreversedOutflowsOf(refund).stream().filter(counted).count() == 1;
     }
 
@@ -335,12 +337,15 @@ public final class PaymentBooks {
                         && (!outflow.lowersBalance() || !refund.state().isClosed()));
     }
 
-    /** Whether a refund has succeeded by this outflow: the provider's refund, or a transfer that the caller declared with its key. */
+    /**
+     * Whether this is the outflow through which a refund succeeded: a provider refund, or a manual payout that the caller declared under
+     * the refund's key.
+     */
     boolean isPayoutReportedToCaller(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
-                && refund.booking() != null
-                && refund.booking().providerRefundId().equals(outflow.reference());
+                && refund.recordedPayout() != null
+                && refund.recordedPayout().providerRefundId().equals(outflow.reference());
     }
 
     public OutflowEntry entry(Outflow outflow) {
@@ -355,13 +360,13 @@ public final class PaymentBooks {
     public BalanceBreakdown balance() {
         long reserved = openRefunds().mapToLong(Refund::amountMinor).sum();
         long refunded = sumCountedMinor(outflow -> outflow.isConfirmed() && isPayoutReportedToCaller(outflow));
-        long taken = sumOutflowsAndReservations(Outflow::lowersBalance);
+        long deducted = sumOutflowsAndReservations(Outflow::lowersBalance);
         return new BalanceBreakdown(
                 reserved + summedRefunds.reserved(),
                 refunded + summedRefunds.refunded(),
-                taken - reserved - refunded,
-                taken - sumOutflowsAndReservations(Outflow::isConfirmed),
-                Math.max(0, taken + summedRefunds.reserved() + summedRefunds.refunded() - captured.minor()));
+                deducted - reserved - refunded,
+                deducted - sumOutflowsAndReservations(Outflow::isConfirmed),
+                Math.max(0, deducted + summedRefunds.reserved() + summedRefunds.refunded() - captured.minor()));
     }
 
     public @Nullable ProviderLimit providerLimit() {
@@ -369,8 +374,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * The part of the payment that the provider will not refund, and that operators have not paid in another way. For example, a voucher
-     * paid 25.00 of 80.00. After a bank transfer of those 25.00 this is zero, and the provider can still refund 55.00.
+     * The part of the payment that the provider will not refund, minus any manual payouts. For example, a customer paid 25.00 of 80.00 with
+     * a voucher, so 25.00 is unrefundable. After a manual payout of that 25.00 the result is zero, and the provider can still refund 55.00.
      */
     public long unrefundableMinor() {
         return providerLimit == null ? 0 : Math.max(0, captured.minor() - providerLimit.minor() - transferredMinor());
@@ -382,7 +387,8 @@ public final class PaymentBooks {
             return false;
         }
         BalanceBreakdown balance = balance();
-        return balance.reserved() + balance.refunded() + balance.outside() - transferredMinor() > providerLimit.minor();
+        return balance.reserved() + balance.refunded() + balance.external() - transferredMinor()
+                > providerLimit.minor();
     }
 
     private long transferredMinor() {
@@ -390,8 +396,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether only the caller's single refunds have taken money from the payment, each as it was sent and confirmed by the provider, and
-     * operators have nothing to decide. The refunds then need not be checked against each other for duplicates.
+     * Whether the payment has only ordinary refunds: all are the shop's own single requests, each was paid exactly as it was sent, and
+     * operators have nothing to resolve. The refunds of such a payment need not be checked against each other for duplicates.
      */
     public boolean isPlain() {
         return readState == ReadState.NOT_NEEDED
@@ -410,25 +416,28 @@ public final class PaymentBooks {
                 && cases().isEmpty();
     }
 
-    /** Whether nobody has asked us for a refund: the caller has at most declared refunds by another system. Needs all refunds loaded. */
+    /**
+     * Whether nobody has requested a refund of this payment from us. Earlier refunds that the caller declared do not count. Requires all
+     * refunds to be loaded.
+     */
     public boolean hasNoRefundRequestToUs() {
         return refunds.values().stream().allMatch(this::isDeclaredEarlierRefund);
     }
 
     /**
-     * Whether we have begun a send that is open, has paid, or may have. False if the provider has rejected all sends, their refunds have
-     * ended, and no report contradicts that. Needs all refunds loaded.
+     * Whether any of our sends is still open, was paid, or may have been paid. False if the provider declined every send, those refunds
+     * have finished, and no report contradicts that. Requires all refunds to be loaded.
      */
     public boolean hasSendThatMayHavePaid() {
         return sentRefunds()
                 .anyMatch(refund -> readState != ReadState.NOT_NEEDED
-                        || !refund.hasEndedRejectedByProvider(outflows.stream()
+                        || !refund.hasFinishedAsDeclined(outflows.stream()
                                 .filter(outflow -> Objects.equals(outflow.paysRefundId(), refund.id()))
                                 .toList()));
     }
 
-    /** Whether the provider may have taken any of our sends, even if it has failed that refund since. Needs all refunds loaded. */
-    public boolean mayProviderHaveTakenAnySend() {
+    /** Whether the provider may have accepted any of our sends, even if that refund failed later. Requires all refunds to be loaded. */
+    public boolean mayProviderHaveAcceptedAnySend() {
         return sentRefunds().anyMatch(refund -> !refund.noSendExecuted());
     }
 
@@ -446,7 +455,7 @@ public final class PaymentBooks {
         return unreversedOutflowsOf(refund).stream().anyMatch(Outflow::isHistory);
     }
 
-    /** The amount that is reserved by open refunds which were never sent. Needs all refunds loaded. */
+    /** The amount reserved by open refunds that were never sent. Requires all refunds to be loaded. */
     public long reservedUnsentMinor() {
         return openRefunds()
                 .filter(refund -> !refund.sent())
@@ -455,13 +464,14 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether another refund, which we closed as unpaid, has an unanswered request that the provider may still pay, and need not show yet.
-     * The failure for which we closed it is no guarantee: it may have been that of a refund made by hand under our idempotency key.
+     * Whether another refund that we closed as unpaid has a send without a response, which the provider may still pay and may not list yet.
+     * The failure that closed that refund is no guarantee, because it may belong to a refund that somebody made manually under our
+     * idempotency key.
      *
-     * @param askedAt a database time before we fetched the payment from its provider
+     * @param fetchedAt a database time before we fetched the payment from its provider
      */
-    public boolean mayOtherUnpaidRefundStillBePaid(Refund refund, ProviderContract contract, Instant askedAt) {
-        Instant visibleIfSentBy = askedAt.minus(contract.sendVisibleWithin());
+    public boolean mayOtherUnpaidRefundStillBePaid(Refund refund, ProviderContract contract, Instant fetchedAt) {
+        Instant visibleIfSentBy = fetchedAt.minus(contract.sendVisibleWithin());
         return refunds.values().stream()
                 .filter(other -> other.endedUnpaid() && other.id() != refund.id())
                 .flatMap(other -> Stream.ofNullable(other.lastUnansweredAt()))
@@ -469,8 +479,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether we treat the outflow as paid although the provider has not confirmed it, or an unchecked report contradicts it. False while
-     * an unchecked report is all that we know of it, because a webhook often overtakes the response to our send.
+     * Whether we treat the outflow as paid even though the provider has not confirmed it, or a hint contradicts it. False while a hint is
+     * all that we have, because a webhook often arrives before the response to our send.
      */
     private boolean isUnprovenOrContradicted(Outflow outflow) {
         OutflowStatus status = outflow.status();
@@ -486,7 +496,7 @@ public final class PaymentBooks {
     }
 
     // The part of the refund's amount that its own outflows do not cover. Money that was paid elsewhere and then
-    // assigned to the refund frees no reservation, because our own request may have been executed too.
+    // assigned to the refund frees no reservation, because our own send may have been executed too.
     long remainingReservation(Refund refund, Predicate<Outflow> which) {
         return Math.max(
                 0,
@@ -497,7 +507,7 @@ public final class PaymentBooks {
                                 .reduce(0, Outflow::cappedSum));
     }
 
-    /** The sum of the refunds that we know to be paid or on their way, whoever made them. */
+    /** The sum of the refunds that we know to be paid or pending, whoever made them. */
     public long paidOrPendingRefundsMinor() {
         return summedRefunds.refunded()
                 + sumCountedMinor(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed());
@@ -505,7 +515,7 @@ public final class PaymentBooks {
 
     /**
      * The sum of the refunds that the provider has confirmed and that no report contradicts, for comparison with the provider's refunded
-     * total. Unconfirmed refunds are left out, because a false one could hide an unknown real one of the same amount.
+     * total. Unconfirmed refunds are left out, because an incorrect report could hide a real, unknown refund of the same amount.
      */
     public long confirmedRefundedMinor() {
         return summedRefunds.refunded()
@@ -537,12 +547,18 @@ public final class PaymentBooks {
                         - sumCountedMinor(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.lowersBalance()));
     }
 
-    /** Whether a provider's refunded total has money that our records lack, and that operators have not decided on. False for null. */
+    /**
+     * Whether the provider's refunded total includes money that is missing from our records, and that operators have not decided on. False
+     * if {@code total} is null.
+     */
     public boolean hasUndecidedUnexplainedAmount(@Nullable Money total) {
         return total != null && unexplainedMinor(total.minor()) > 0 && !isUnexplainedAmountDecided(total);
     }
 
-    /** Whether operators have confirmed or dismissed all that is unexplained in a provider's refunded total. False for null. */
+    /**
+     * Whether operators have confirmed or dismissed the whole unexplained part of the provider's refunded total. False if {@code total} is
+     * null.
+     */
     public boolean isUnexplainedAmountDecided(@Nullable Money total) {
         return total != null
                 && outflows.stream()
@@ -554,14 +570,14 @@ public final class PaymentBooks {
 
     /**
      * The outflows that the provider must confirm or refute before more money may leave. They include a failed refund that may have been
-     * paid after all, a succeeded refund that may have come back, and a chargeback that may have grown.
+     * paid after all, a succeeded refund that may have been returned, and a chargeback that may have grown.
      */
     public List<Outflow> outflowsAwaitingConfirmation() {
         return Stream.concat(
                         outflows.stream()
                                 .filter(outflow -> outflow.isReversedButContradicted()
                                         || outflow.mayHaveFurtherChargeback()
-                                        || (isPayoutReportedToCaller(outflow) && outflow.mayHaveComeBack())),
+                                        || (isPayoutReportedToCaller(outflow) && outflow.mayHaveBeenReturned())),
                         unreversedUnexpectedOutflows().filter(outflow -> !outflow.isConfirmed()))
                 .toList();
     }
@@ -577,24 +593,30 @@ public final class PaymentBooks {
                 >= captured.minor();
     }
 
-    /** The payment's cases: all that operators must decide about it, except for refunds in manual review. */
+    /** Returns the problems that operators must resolve for this payment. Refunds in manual review are not included. */
     public List<Case> cases() {
         return new CaseRules(this).cases();
     }
 
-    /** How the money really paid for a closed refund differs from what we told its caller; null if it agrees, or the refund is open. */
+    /**
+     * Returns how the money actually paid for a finished refund differs from what we reported to the caller. Null if they agree, or if the
+     * refund is still open.
+     */
     public @Nullable CaseReason closedRefundMismatch(Refund refund) {
         return new CaseRules(this).closedRefundMismatch(refund);
     }
 
-    /** How much of the amount that we told the caller was paid is not covered by confirmed money: the refund's own, and {@code others}. */
+    /**
+     * Returns how much of the amount that we reported as paid is not covered by the refund's own confirmed outflows and those in
+     * {@code others}.
+     */
     public long shortfall(Refund refund, List<Outflow> others) {
         return new CaseRules(this).shortfall(refund, others);
     }
 
     /**
-     * The outflows whose change reopens a case that operators have closed by accepting the situation: all that are confirmed, except
-     * what we sent for the caller's own refunds and no longer poll.
+     * Returns the outflows that reopen an accepted case when they change. These are all confirmed outflows, except those that we sent for
+     * the shop's own refunds and no longer poll.
      */
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()

@@ -1,4 +1,7 @@
-/** The rules about a payment's money: its balance, its outflows, possible duplicates and cases. Pure: no clock, no I/O. */
+/**
+ * The rules that compute a payment's refundable balance, detect possible duplicates and open cases for operators. The rules are pure
+ * functions: they use neither a clock nor I/O. {@link dev.refundfence.engine.books} defines the terms.
+ */
 @NullMarked
 package dev.refundfence.engine.books.rules;
 

@@ -6,12 +6,12 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a provider's rejections for its rate limit (HTTP 429) have lowered our rate. For example, our limit is 25 requests a second, and
- * the shop's checkout leaves us two. Each rejection takes half a request a second off the rate, so after 46 rejections it is two. Meanwhile the
- * rate doubles every 30 seconds, so it is back at 25 about two minutes after the last rejection.
+ * How much a provider's rate limit errors (HTTP 429) have lowered our request rate. For example, our limit is 25 requests per second, but
+ * the shop's checkout uses the same account and leaves us only two. Each 429 lowers the rate by half a request per second, so after 46 of
+ * them the rate is two. The rate also doubles every 30 seconds, so it is back at 25 about two minutes after the last 429.
  *
- * <p>The two balance where about one request in twenty is rejected. A smaller share of rejections, or a single one, hardly slows us down.
- * The database stores only the time at which the rate is back at the limit. Immutable.
+ * <p>These two effects balance out when about one request in twenty gets a 429. Occasional 429s hardly lower the rate. The database stores
+ * only the time at which the rate will be back at the limit. Immutable.
  *
  * @param left how long the rate needs to rise to the limit; zero if it is not lowered
  */

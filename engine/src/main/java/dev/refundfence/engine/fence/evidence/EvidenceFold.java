@@ -18,25 +18,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Combines all evidence about a running refund into one outcome. Pure. Responses, lookups and webhooks arrive in any
- * order, so observations are ranked by what they prove and not by when they were stored:
+ * Combines all evidence about a running refund into one outcome. This is a pure function.
+ *
+ * <p>Responses, lookups and webhooks can arrive in any order. So observations are ranked by what they prove, not by when they were stored.
+ * The first entry that applies decides:
  *
  * <ol>
- *   <li>successes of two different refunds, or both a success and a failure of one refund, where the provider may retry a failed refund:
- *       {@code Ambiguous}, for an operator to review
- *   <li>a success that no final failure has undone: money moved as requested
- *   <li>a mismatch: money moved, or will move, other than requested
- *   <li>an ambiguous response to the current call; ambiguous responses to earlier calls are ignored
- *   <li>a pending refund that is not known to have failed: it may still move money
- *   <li>a failure: our refund ended without moving money
- *   <li>the newest declined send: that request moves nothing
- *   <li>the outcome of the current call
+ *   <li>Two different refunds succeeded, or one refund both succeeded and failed at a provider that may retry failed refunds. The outcome
+ *       is {@code Ambiguous}, and an operator must review it.
+ *   <li>A refund succeeded, and no final failure has undone that. The money was paid as requested.
+ *   <li>The provider's refund does not match the request. Something else was paid, or will be.
+ *   <li>The response to the current call is ambiguous. Ambiguous responses to earlier calls are ignored.
+ *   <li>A refund is pending and not known to have failed, so it may still be paid.
+ *   <li>Our refund failed without paying anything.
+ *   <li>A send was declined, so that request pays nothing. Only the latest decline counts.
+ *   <li>Otherwise, the outcome of the current call stands.
  * </ol>
  *
- * <p>A <em>proof</em> is an observation that can decide a refund, such as the response to our own call. Any other, such as most webhooks, is a
- * <em>hint</em>, and never completes or fails a refund. But a hint that money moves turns declined, not-sent and not-found into
- * {@code Unknown}, so that the provider is asked next (a lookup). It does not weaken a proven failure, because a lookup would return that
- * same failure.
+ * <p>Only a <em>proof</em>, such as the response to our own call, can decide a refund. A <em>hint</em>, such as most webhooks, never
+ * completes or fails one. But a hint that money was paid turns the outcomes declined, not sent and not found into {@code Unknown}, so that
+ * a lookup follows. A hint does not weaken a proven failure, because a lookup would only return that failure again.
  */
 public final class EvidenceFold {
 
@@ -68,11 +69,11 @@ public final class EvidenceFold {
     }
 
     /**
-     * The one outcome to decide on; the same for every order of {@code observations}.
+     * Returns the one outcome to decide on. The order of {@code observations} does not matter.
      *
-     * @param observations all that is stored about this refund
-     * @param current the outcome of the provider call that has just been made; may also be among the observations
-     * @param failureIsFinal whether a refund that has failed can never pay under the same id, so that a failure overrides a success
+     * @param observations all stored observations about this refund
+     * @param current the outcome of the provider call that was just made, which may also be among the observations
+     * @param failureIsFinal whether a failed refund can never be paid later under the same ID. If so, a failure overrides a success
      */
     public static ProviderOutcome fold(
             List<Observation> observations, ProviderOutcome current, boolean failureIsFinal) {
@@ -98,10 +99,10 @@ public final class EvidenceFold {
 
     private Optional<ProviderOutcome> successOrContradiction() {
         SortedSet<String> succeeded = provenRefundIds(Succeeded.class);
-        boolean cameBack = failureIsFinal
+        boolean isUndoneByFailure = failureIsFinal
                 && succeeded.size() == 1
                 && provenRefundIds(Failed.class).containsAll(succeeded);
-        if (succeeded.isEmpty() || cameBack) {
+        if (succeeded.isEmpty() || isUndoneByFailure) {
             return Optional.empty();
         }
         boolean contradicted =
@@ -116,14 +117,14 @@ public final class EvidenceFold {
         if (open.size() > 1) {
             return Optional.of(new Ambiguous(List.copyOf(open)));
         }
-        // A pending status without a refund id refers to our idempotency key. If a refund with that key has failed, the
-        // status is outdated.
+        // A pending status without a refund ID refers to our idempotency key. If a refund with that key has failed, the
+        // pending status is out of date.
         boolean pendingIsOutdated = open.isEmpty() && !failed.isEmpty();
         return proofs.stream()
                 .filter(proof -> proof instanceof Pending && !pendingIsOutdated)
                 .filter(pending -> open.isEmpty() || hasRefundIdIn(open, pending))
-                // Of several pending statuses, prefer the current call's, because the reason that it gives is the
-                // newest.
+                // Among several pending statuses, prefer the one from the current call, because its reason is the most
+                // recent.
                 .min(preferringCurrent());
     }
 
@@ -133,11 +134,11 @@ public final class EvidenceFold {
     }
 
     private ProviderOutcome fallbackOutcome() {
-        // A decline with a review reason is temporary, and an operator may have had the refund sent again. If that new
-        // send never reached the provider, ignore the old decline, so that the send is tried again.
+        // A decline with a review reason is temporary, and an operator may have sent the refund again. If that new send
+        // never reached the provider, ignore the old decline, so that the send is retried.
         ProviderOutcome outcome = findProof(Declined.class)
-                .filter(rejection ->
-                        !(current instanceof ProviderOutcome.NotSent) || ((Declined) rejection).reviewReason() == null)
+                .filter(decline ->
+                        !(current instanceof ProviderOutcome.NotSent) || ((Declined) decline).reviewReason() == null)
                 .orElse(current);
         return !(outcome instanceof Unknown) && hints.stream().anyMatch(EvidenceFold::suggestsPayout)
                 ? new Unknown("unconfirmed_hint_against_" + outcome.word())

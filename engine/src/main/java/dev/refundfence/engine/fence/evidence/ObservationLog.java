@@ -22,8 +22,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The append-only log of observations: what providers have reported about refunds, in responses, webhooks and settlement files. The
- * application's database user cannot update or delete its rows, but only erase their text. All methods run in the caller's transaction.
+ * The append-only log of observations: what providers have reported about refunds in responses, webhooks and settlement files. The
+ * application's database user can erase the text of a row, but cannot otherwise update or delete it. All methods run in the current
+ * transaction.
  */
 public final class ObservationLog {
 
@@ -36,12 +37,12 @@ public final class ObservationLog {
     private ObservationLog() {}
 
     /**
-     * Which refund an observation is about, as far as is known.
+     * Which refund an observation is about, as far as we know.
      *
-     * @param jobId the id in {@code refund_jobs}; null if no refund matches yet
-     * @param attempt the number of the refund's attempt whose provider call got this response; null if it is not a response
-     * @param providerKey our idempotency key at the provider; null if unknown
-     * @param providerRefundId the provider's id of the refund, stored if the outcome names none; null if unknown
+     * @param jobId the ID in {@code refund_jobs}; null if no refund matches yet
+     * @param attempt the number of the attempt that got this response; null if the report is not a response to our call
+     * @param providerKey the idempotency key that we sent to the provider; null if unknown
+     * @param providerRefundId the provider's refund ID, which is stored if the outcome includes none; null if unknown
      */
     public record RefundReference(
             @Nullable Long jobId,
@@ -50,11 +51,11 @@ public final class ObservationLog {
             @Nullable String providerRefundId) {}
 
     /**
-     * Stores an observation and returns its id. It is marked as proof, which can decide a refund's outcome, if {@link Origin#isProof} and
-     * it belongs to a known refund. A repeat fails with a duplicate key (MySQL error 1062).
+     * Stores an observation and returns its ID. The observation is marked as a proof if {@link Origin#isProof} is true and it belongs to a
+     * known refund. Storing the same observation again fails with a duplicate key error (MySQL error 1062).
      *
-     * @param origin its source must be a send, a lookup, an event or a settlement file
-     * @param dedupKey the same for every repeat of this observation; unique per provider
+     * @param origin where the report came from, which must be a send, a lookup, an event or a settlement file
+     * @param dedupKey identifies the observation among those of its provider, so a repeated report must have the same value
      */
     public static long append(
             DSLContext sql,
@@ -64,7 +65,7 @@ public final class ObservationLog {
             ProviderOutcome outcome,
             Response response) {
         Money amount = response.amount();
-        Declined declined = outcome instanceof Declined rejection ? rejection : null;
+        Declined declined = outcome instanceof Declined decline ? decline : null;
 
         return sql.insertInto(PROVIDER_OBSERVATIONS)
                 .set(PROVIDER_OBSERVATIONS.PROVIDER, origin.provider())
@@ -95,8 +96,8 @@ public final class ObservationLog {
     }
 
     /**
-     * Selects the ids of a refund's observations, including those that were stored without a refund and matched to it later. Uses UNION, because with
-     * OR the server scans the whole log.
+     * Selects the IDs of a refund's observations, including those that were matched to the refund after they were stored. Uses UNION,
+     * because with OR the server scans the whole log.
      */
     public static Select<Record1<Long>> idsAbout(long jobId) {
         return DSL.select(PROVIDER_OBSERVATIONS.ID)
@@ -107,7 +108,7 @@ public final class ObservationLog {
                         .where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)));
     }
 
-    /** As {@link #idsAbout}, for several refunds. The columns are {@code id} and {@code job_id}. */
+    /** Like {@link #idsAbout}, for several refunds. The columns are {@code id} and {@code job_id}. */
     public static Select<Record2<Long, Long>> idsAboutAny(List<Long> jobIds) {
         return DSL.select(PROVIDER_OBSERVATIONS.ID, PROVIDER_OBSERVATIONS.JOB_ID)
                 .from(PROVIDER_OBSERVATIONS)

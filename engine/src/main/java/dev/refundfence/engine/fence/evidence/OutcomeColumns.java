@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts an outcome to and from the columns {@code outcome}, {@code provider_refund_id}, {@code detail} and {@code review_reason}. The
- * reason and the Retry-After of a {@code NotSent} say nothing about the money, and are stored in {@code refund_attempts} instead.
+ * reason and the Retry-After value of a {@code NotSent} outcome are not evidence about money, so they are stored in {@code refund_attempts}
+ * instead.
  */
 public final class OutcomeColumns {
 
@@ -27,7 +28,7 @@ public final class OutcomeColumns {
 
     private OutcomeColumns() {}
 
-    /** The outcome's detail text, truncated to the column; null if it has none. */
+    /** The outcome's detail text, truncated to fit its column; null if the outcome has none. */
     public static @Nullable String detail(ProviderOutcome outcome) {
         return switch (outcome) {
             case Succeeded s -> null;
@@ -52,7 +53,10 @@ public final class OutcomeColumns {
         };
     }
 
-    /** {@code kind} is the column {@code outcome}. Throws {@link IllegalStateException} if the columns hold no valid outcome. */
+    /**
+     * Rebuilds an outcome from its columns, where {@code kind} is the column {@code outcome}. Throws {@link IllegalStateException} if they
+     * are invalid.
+     */
     public static ProviderOutcome toOutcome(
             OutcomeKind kind,
             @Nullable String providerRefundId,
@@ -77,7 +81,7 @@ public final class OutcomeColumns {
     private static String requireRefundId(OutcomeKind kind, @Nullable String providerRefundId) {
         if (providerRefundId == null) {
             throw new IllegalStateException(
-                    "an observation of outcome " + kind.word() + " names no provider_refund_id");
+                    "an observation with the outcome " + kind.word() + " has no provider_refund_id");
         }
         return providerRefundId;
     }
@@ -86,7 +90,7 @@ public final class OutcomeColumns {
         return Truncate.text(text, MAX_DETAIL_LENGTH);
     }
 
-    // Whole ids only: a truncated id could be that of another refund.
+    // Keeps only whole IDs, because a truncated ID could match another refund.
     private static String joinIdsThatFit(List<String> candidates) {
         List<String> fitting = new ArrayList<>();
         int length = 0;

@@ -1,4 +1,4 @@
-/** Stores what providers and operators said about a refund, and combines it into one outcome. */
+/** Stores what providers have reported about a refund (its observations), and combines them into one outcome. */
 @NullMarked
 package dev.refundfence.engine.fence.evidence;
 

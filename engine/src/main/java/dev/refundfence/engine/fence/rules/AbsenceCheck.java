@@ -8,8 +8,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides whether enough lookups have found nothing to say that the provider has no such refund. A lookup is counted only if it began
- * late enough for the provider to show our latest request to pay the refund, so each resend restarts the count.
+ * Decides whether enough lookups have found nothing to conclude that the provider has no such refund.
+ *
+ * <p>A provider may need some time before it shows a new refund, so only lookups that started after that delay are counted. Each resend
+ * therefore restarts the count.
  */
 final class AbsenceCheck {
 
@@ -25,18 +27,18 @@ final class AbsenceCheck {
         this.lookupGuarantees = contract.lookup();
         this.visibleFrom = facts.sendsVisibleFrom(contract);
         this.notFoundAt = facts.notFoundLookupStartsAfter(visibleFrom).stream()
-                .filter(begun -> !begun.isBefore(countedFrom))
+                .filter(startedAt -> !startedAt.isBefore(countedFrom))
                 .toList();
     }
 
-    /** Whether a refund that the provider had accepted is gone. Only the lookups since the provider last showed it count. */
+    /** Whether a refund that the provider accepted has since disappeared. Only lookups after the provider last showed the refund count. */
     static boolean hasVanished(RefundFacts facts, ProviderContract contract) {
         List<RefundFacts.Call> sinceShown = facts.latestInconclusiveLookups();
         return !sinceShown.isEmpty()
                 && new AbsenceCheck(facts, contract, sinceShown.getFirst().begunAt()).hasEnoughNotFounds();
     }
 
-    /** Whether as many lookups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */
+    /** Whether "not found" can be trusted. The provider's contract says how many lookups must find nothing, and over how long a period. */
     boolean isConfirmed() {
         return lookupGuarantees.findsWithoutId() && hasEnoughNotFounds();
     }
@@ -46,7 +48,10 @@ final class AbsenceCheck {
                 && timeSpannedByNotFounds().compareTo(lookupGuarantees.notFoundSpan()) >= 0;
     }
 
-    /** The wait until the provider must show our request, or longer, to spread the remaining lookups over the required time span. */
+    /**
+     * How long to wait before the next lookup. The wait lasts at least until the provider must show our latest send. It can be longer, to
+     * spread the remaining lookups over the period that the contract requires.
+     */
     Duration untilNextLookup(Instant now) {
         Duration untilVisible = Duration.between(now, visibleFrom);
         return Backoff.longer(Backoff.MIN_WAIT, Backoff.longer(untilVisible, gapBetweenLookups()));
@@ -54,7 +59,7 @@ final class AbsenceCheck {
 
     private Duration gapBetweenLookups() {
         if (notFoundAt.isEmpty()) {
-            // No lookup is counted yet. The next one starts the required time span, so it need not wait.
+            // No lookup has been counted yet. The next one starts the required period, so it need not wait.
             return Duration.ZERO;
         }
         int lookupsStillNeeded = Math.max(1, lookupGuarantees.notFoundTimes() - notFoundAt.size());

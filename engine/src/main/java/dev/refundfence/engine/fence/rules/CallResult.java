@@ -8,11 +8,11 @@ import dev.refundfence.refund.Fence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one provider call ended, as it is stored: a send (our request to pay a refund) or a lookup of its outcome.
+ * The result of one provider call (a send or a lookup), in the form in which it is stored.
  *
- * @param key the refund; not its row id, which can belong to another refund after a database restore
+ * @param key identifies the refund. The row ID is not used, because it can belong to another refund after a database restore
  * @param fence the fencing token of the worker that made the call
- * @param response the provider's response; null if there was none, as after a timeout
+ * @param response the provider's response; null if there was none, for example after a timeout
  */
 public record CallResult(
         RefundKey key,

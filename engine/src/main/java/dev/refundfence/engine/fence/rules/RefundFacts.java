@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. A worker takes a <em>claim</em> for each call: a
- * <em>send</em>, which asks the provider to pay, or a <em>lookup</em> of its outcome. All times are database time.
+ * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. Each claim allows one call, which is a send or a lookup.
+ * All times come from the database's clock.
  *
- * @param action what the current claim is for
- * @param firstSentAt when the first send under the present idempotency key began; null if none has
- * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
- * @param pauseChangedAt when sends to the provider were last paused or resumed, or, for a send that
- *     is being retried, when the provider's circuit breaker last probed; null if never
- * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
+ * @param action the call that the current claim allows
+ * @param firstSentAt when the first send with the current idempotency key started; null if there was none
+ * @param calls all claims under that key, oldest first. The last is the current claim, and its outcome is already recorded
+ * @param pauseChangedAt when sends to the provider were last paused or resumed; null if never. For a send that is being retried, a probe by
+ *     the provider's circuit breaker counts too
+ * @param waitBefore why and since when the refund's calls had not been reaching the provider when the current claim started; null if the
  *     refund was not waiting
- * @param firstSentUnderAnyKeyAt as {@code firstSentAt}, but a new idempotency key does not reset it
+ * @param firstSentUnderAnyKeyAt like {@code firstSentAt}, but a new idempotency key does not reset it
  */
 public record RefundFacts(
         NextAction action,
@@ -40,7 +40,7 @@ public record RefundFacts(
         calls = List.copyOf(calls);
     }
 
-    /** Why and since when the refund's calls fail to reach the provider, counting the current claim; null if the refund is not waiting. */
+    /** Why and since when the refund's calls have not reached the provider, including the current claim; null if it is not waiting. */
     public @Nullable Wait currentWait() {
         return calls.isEmpty()
                 ? waitBefore
@@ -48,7 +48,7 @@ public record RefundFacts(
                         waitBefore, calls.getLast(), !sendsThatMayHaveArrived().isEmpty());
     }
 
-    /** The claims that have not reached the provider since {@link #currentWait} began, oldest first. */
+    /** The claims that have not reached the provider since {@link #currentWait} started, oldest first. */
     List<Call> unsentCallsOfCurrentWait() {
         Wait wait = currentWait();
         return calls.stream()
@@ -57,7 +57,7 @@ public record RefundFacts(
                 .toList();
     }
 
-    /** Whether the provider has ever shown the payment's money as on its way. */
+    /** Whether any call was stopped because the payment was still awaiting its capture. */
     boolean hasWaitedForCapture() {
         return calls.stream().anyMatch(call -> call.stopReason() == StopReason.NOT_CAPTURED);
     }
@@ -72,12 +72,12 @@ public record RefundFacts(
         return calls.stream().filter(Call::isUndeclinedSendThatMayHaveArrived).toList();
     }
 
-    /** When the latest send began; empty if there is none. */
+    /** When the latest send started; empty if there was none. */
     public Optional<Instant> lastSendBegunAt() {
         return latestStart(begunSends());
     }
 
-    /** When the latest send without an answer began; empty if there is none. */
+    /** When the latest send that got no response started; empty if there was none. */
     public Optional<Instant> lastUnansweredSendAt() {
         return latestStart(sendsThatMayHaveArrived().stream()
                 .filter(send -> send.outcome() == null || send.outcome() == OutcomeKind.UNKNOWN));
@@ -87,12 +87,12 @@ public record RefundFacts(
         return sends.map(Call::begunAt).max(Comparator.naturalOrder());
     }
 
-    /** The time from which a lookup shows every send that has arrived. */
+    /** The time from which a lookup is guaranteed to show every send that has reached the provider. */
     public Instant sendsVisibleFrom(ProviderContract contract) {
         return lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
     }
 
-    /** Whether the current claim is a lookup, although every send was declined or never arrived. */
+    /** Whether the current claim is a lookup, although every send was declined or never reached the provider. */
     public boolean isLookupOfSurelyUnpaidRefund() {
         return action == NextAction.RECONCILE
                 && undeclinedSendsThatMayHaveArrived().isEmpty();
@@ -108,8 +108,8 @@ public record RefundFacts(
     }
 
     /**
-     * Whether a send got no answer, and no lookup has begun since the latest time at which it can have arrived.
-     * {@code arrivesBy} computes that time from the send's start.
+     * Whether a send got no response, and no lookup has started since the latest time at which that send can have arrived.
+     * {@code arrivesBy} computes that time from the start of the send.
      */
     public boolean needsLookupAfterUnansweredSend(UnaryOperator<Instant> arrivesBy) {
         return lastUnansweredSendAt()
@@ -121,14 +121,14 @@ public record RefundFacts(
                 .isPresent();
     }
 
-    /** Whether the current claim is a lookup that began after {@code time} and reported a failure. */
+    /** Whether the current claim is a lookup that started after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty()
                 && calls.getLast().isLookupWithOutcome(OutcomeKind.FAILED)
                 && calls.getLast().begunAt().isAfter(time);
     }
 
-    /** The start times of the lookups that began after {@code time} and found nothing, oldest first. */
+    /** The start times of the lookups that started after {@code time} and found nothing, oldest first. */
     List<Instant> notFoundLookupStartsAfter(Instant time) {
         return calls.stream()
                 .filter(call -> call.isLookupWithOutcome(OutcomeKind.NOT_FOUND))
@@ -158,26 +158,26 @@ public record RefundFacts(
         return begunSends().anyMatch(Call::isDeclined);
     }
 
-    /** How many of the newest sends that may have reached the provider it has declined in a row. */
+    /** How many of the latest sends the provider has declined in a row. Sends that never reached the provider are ignored. */
     long declinedSendsInARow() {
         return sendsThatMayHaveArrived().reversed().stream()
                 .takeWhile(Call::isDeclined)
                 .count();
     }
 
-    /** Whether the provider has answered any send by creating a refund, whatever that refund's status. */
+    /** Whether the provider has created a refund in response to any send, whatever that refund's status. */
     boolean hasAcceptedSend() {
         return begunSends().anyMatch(Call::hasCreatedRefund);
     }
 
-    /** Whether the provider declined all sends that may have reached it, and at least one, so that no money moved or will move. */
+    /** Whether the provider declined at least one send, and every send that may have reached it. If so, nothing was paid or will be. */
     public boolean everySendWasDeclined() {
         return hasDeclinedSend() && undeclinedSendsThatMayHaveArrived().isEmpty();
     }
 
     /**
-     * Whether a send may have moved money. A declined send counts too if the provider stores rejections under the idempotency key. See the
-     * guards every-send-was-rejected and stored-rejection-is-final in docs/reference/fencing-guards.md.
+     * Whether a send may have paid the customer. If the provider stores its declines under the idempotency key, a declined send counts too,
+     * so that a declined refund is not sent again after its key has expired.
      */
     public boolean maySendHaveMovedMoney(ProviderContract contract) {
         return !(contract.key().resend().storesRejections()
@@ -187,15 +187,15 @@ public record RefundFacts(
     }
 
     /**
-     * Whether a reported success may be outdated: the provider may have replayed its stored response to an earlier send,
-     * although the refund has failed since.
+     * Whether a reported success may be out of date. For example, the provider replays its stored response to an earlier send, although the
+     * refund has failed since.
      */
     public boolean maySuccessBeReplayed() {
         return undeclinedSendsThatMayHaveArrived().size() > 1
                 && !calls.getLast().isLookupWithOutcome(OutcomeKind.SUCCEEDED);
     }
 
-    /** Whether a send at {@code now} could pay twice, because the provider may have forgotten our idempotency key by its arrival. */
+    /** Whether a send at {@code now} could pay twice, because the provider may have forgotten the idempotency key when the send arrives. */
     public boolean isKeyTooOld(ProviderContract contract, Instant now) {
         return maySendHaveMovedMoney(contract)
                 && firstSentAt != null
@@ -208,8 +208,8 @@ public record RefundFacts(
     }
 
     /**
-     * When the refund's time limits start: at its first send, or at its first claim if nothing was sent. After a
-     * declined send, which may be weeks old, they start at the first send that was not declined, if there is one.
+     * When the refund's time limits start: at its first send, or at its first claim if nothing was sent. A declined send may be weeks old,
+     * so after a decline the limits start at the first send that was not declined, if there is one.
      */
     public Optional<Instant> timeLimitsStart() {
         return undeclinedSendsThatMayHaveArrived().stream()
@@ -221,9 +221,11 @@ public record RefundFacts(
     }
 
     /**
-     * Since when the refund's outcome is unknown: normally {@link #timeLimitsStart}. If no recorded send can have
-     * paid, it is the start of the latest series of unanswered lookups. For example, a refund has waited three days for a dispute to end
-     * when a worker dies. If a lookup then times out, the time limit starts now, not three days ago.
+     * Since when the refund's outcome has been unknown. This is normally {@link #timeLimitsStart}. If no send can have reached the
+     * provider, it is the start of the latest series of lookups.
+     *
+     * <p>For example, a refund has waited three days for a dispute to end when a worker crashes. If the next lookup times out, the time
+     * limit starts now, not three days ago.
      */
     Optional<Instant> outcomeUnknownSince() {
         return !sendsThatMayHaveArrived().isEmpty()
@@ -246,11 +248,11 @@ public record RefundFacts(
     }
 
     /**
-     * One claim and its call.
+     * One claim and its provider call.
      *
-     * @param calledAt when its call began; null if it did not
-     * @param outcome null if no call result was stored
-     * @param stopReason why it did not reach the provider; null if it did, or if that is unknown
+     * @param calledAt when the call started; null if it never did
+     * @param outcome null if no result was stored
+     * @param stopReason why the call did not reach the provider; null if it did, or if that is unknown
      */
     public record Call(
             Attempt attempt,
@@ -271,7 +273,7 @@ public record RefundFacts(
             return kind == NextAction.SEND && !isUnsent();
         }
 
-        /** Whether this claim certainly did not reach the provider: no call began, or its outcome is {@code not_sent}. */
+        /** Whether this claim certainly did not reach the provider: no call started, or its outcome is {@code not_sent}. */
         public boolean isUnsent() {
             return calledAt == null || outcome == OutcomeKind.NOT_SENT;
         }
@@ -292,7 +294,7 @@ public record RefundFacts(
             return outcome == null || INCONCLUSIVE.contains(outcome);
         }
 
-        /** When its call began or, if none did, when it was claimed. */
+        /** When the call started. If no call started, when the claim was granted. */
         public Instant begunAt() {
             return calledAt == null ? claimedAt : calledAt;
         }

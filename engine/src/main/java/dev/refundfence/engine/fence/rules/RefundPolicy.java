@@ -27,25 +27,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to an open refund after a provider call: a <em>send</em>, which asks the provider to pay, or a <em>lookup</em> of
- * its outcome. A worker takes a <em>claim</em> on the refund for each call. <em>The key</em> is our idempotency key at the provider. This
- * is a pure function that runs under the row lock, in the transaction that writes its decision. What it cannot decide goes to manual
- * review, never to {@code fail} or another send.
+ * Decides what happens to an open refund after a provider call (a send or a lookup). This is a pure function. It runs while the refund's
+ * row is locked, in the transaction that writes the decision.
  *
- * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since the first
- * send: one day for the shipped providers. {@code docs/reference/refund-policy.md} lists every rule.
+ * <p>When the policy cannot decide, it moves the refund to manual review. It never guesses by failing the refund or by sending it again. An
+ * unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since the first send,
+ * which is one day for the built-in providers.
+ *
+ * <p>In this class, "the key" is the idempotency key that we send to the provider. {@code docs/reference/refund-policy.md} lists every
+ * rule.
  */
 public final class RefundPolicy {
 
-    /** How long a refund waits for its payment's capture. A SEPA debit takes up to 14 business days, and this adds holidays. */
+    /** How long a refund waits for its payment to be captured. A SEPA debit takes up to 14 business days; the rest allows for holidays. */
     private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(25);
-    /** How long a refund waits for its seller to connect again. Operators must then decide, because the seller may be gone for good. */
+    /** How long a refund waits for its seller to reconnect. After that an operator decides, because the seller may never come back. */
     private static final Duration MAX_WAIT_FOR_SELLER = Duration.ofDays(7);
 
-    /** A payment is read again after this fraction of the wait so far: an hour after a day. Its webhook ends the wait earlier. */
+    /**
+     * An uncaptured payment is read again after 1/24 of the wait so far: for example, after an hour once the refund has waited a day. The
+     * provider's capture webhook ends the wait earlier.
+     */
     private static final int CAPTURE_POLLS_PER_WAIT = 24;
 
-    private static final String NO_SAFE_RESEND = "; a resend could pay twice";
+    private static final String NO_SAFE_RESEND = "; sending again could refund the customer twice";
 
     private final RefundFacts facts;
     private final ProviderContract contract;
@@ -60,10 +65,11 @@ public final class RefundPolicy {
     }
 
     /**
-     * Decides the refund's next step. Never throws; {@code now} is database time.
+     * Decides the refund's next step. Never throws.
      *
      * @param facts the refund's calls so far, including the current one
-     * @param outcome the combined result of all that the provider has reported about the refund
+     * @param outcome everything that the provider has reported about the refund, combined into one outcome
+     * @param now the database's time
      */
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
         RefundPolicy policy = new RefundPolicy(facts, contract, now);
@@ -72,10 +78,11 @@ public final class RefundPolicy {
     }
 
     /**
-     * The decision for a refund about which a hint has arrived during the call. For example, the webhook "succeeded" overtakes the response
-     * "pending". That response is no answer to the webhook, so a lookup follows after {@code wait}, in place of the next poll or a review.
+     * Adjusts a decision when an unconfirmed report (a hint) arrived during the call. For example, the webhook "succeeded" arrives before
+     * the response "pending". That response neither confirms nor refutes the webhook. So a lookup follows after {@code wait}, instead of
+     * the next regular poll or a review.
      */
-    public static Decision lookUpInsteadOfResting(Decision decision, Duration wait) {
+    public static Decision withLookupForNewHint(Decision decision, Duration wait) {
         return switch (decision) {
             case Reschedule later ->
                 later.next() == NextAction.RECONCILE
@@ -90,7 +97,7 @@ public final class RefundPolicy {
 
     private Decision decideOnOutcome(ProviderOutcome outcome) {
         return switch (outcome) {
-            // A success that matches the request is final, even if other sends are still unanswered.
+            // A success that matches the request is final, even if other sends have no response yet.
             case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
             case Pending pending -> onPending(pending);
             case Failed failed -> onFailed(failed);
@@ -100,30 +107,35 @@ public final class RefundPolicy {
             case NotFound notFound -> onNotFound(notFound);
             // The lookup cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
             case Ambiguous ambiguous ->
-                review(ReviewReason.OUTCOME_UNKNOWN, "the lookup found " + ambiguous.candidates());
-            // Money moved or will move, but not as requested: an operator must decide what to record.
-            case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
+                review(
+                        ReviewReason.OUTCOME_UNKNOWN,
+                        "the lookup could not tell whether this refund is among " + ambiguous.candidates());
+            // The provider paid or will pay something other than we requested, so an operator must decide what to
+            // record.
+            case Mismatch mismatch ->
+                review(
+                        ReviewReason.AMOUNT_MISMATCH,
+                        "the provider's refund differs from the request: " + mismatch.what());
         };
     }
 
     private Decision onPending(Pending pending) {
-        // Example: our pending 50.00 are cancelled in the dashboard, and the provider deletes them. A wrong API key
-        // finds nothing either, so the refund is neither failed nor sent again.
+        // Example: somebody cancels our pending refund of 50.00 in the dashboard, and the provider deletes it. A lookup
+        // with a wrong API key would find nothing either, so we neither fail the refund nor send it again.
         if (AbsenceCheck.hasVanished(facts, contract)) {
-            return review(ReviewReason.OUTCOME_UNKNOWN, "the provider accepted the refund, and no longer knows it");
+            return review(ReviewReason.OUTCOME_UNKNOWN, "the provider accepted the refund, but can no longer find it");
         }
-        // Example: Stripe has queued 45.00, and the seller disconnects. We can no longer learn how that refund ends.
+        // Example: Stripe has queued a refund of 45.00, and the seller disconnects. We can no longer learn its outcome.
         if (facts.isLatestCallStoppedBy(StopReason.SELLER_DISCONNECTED)) {
             String lost = "seller_disconnected: last seen as pending at the provider: " + pending.reason();
             return retryOrReview(
                     new NotSent(StopReason.SELLER_DISCONNECTED), new Explanation(lost, pending.providerRefundId()));
         }
         String text = "pending at the provider: " + pending.reason()
-                + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
+                + (pending.awaitsFunds() ? "; the refund is waiting for a balance top-up" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());
-        // A refund goes to review if it is pending for too long, but not while it waits for a top-up of the merchant's
-        // balance, because operators are already shown those refunds. Nor does it while lookups are confirming
-        // that it has vanished.
+        // A refund that stays pending too long needs review, with two exceptions. A refund that waits for a top-up is
+        // already shown to operators. A refund that the latest lookup did not find needs more lookups first.
         if (!pending.awaitsFunds()
                 && !facts.isLatestCallNotFound()
                 && hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
@@ -135,8 +147,8 @@ public final class RefundPolicy {
     }
 
     /**
-     * A lookup that got no answer is repeated before the next poll, at doubling intervals. For example, a webhook says "succeeded", and
-     * the lookup that is to confirm it gets HTTP 503. The next poll may be a day away.
+     * Shortens the wait after a lookup that got no response; the waits then double. For example, a webhook says "succeeded", and the lookup
+     * that should confirm it gets HTTP 503. Without this, the next lookup could be a day away.
      */
     private Duration soonerIfUnanswered(Duration poll) {
         List<RefundFacts.Call> unanswered = facts.latestInconclusiveLookups();
@@ -150,15 +162,15 @@ public final class RefundPolicy {
     }
 
     private Decision onFailed(Failed failed) {
-        // If only one send may have reached the provider, the failure is final. Some providers execute a failed refund
-        // again when another send arrives, so after several sends, wait until none of them can arrive any more.
+        // If only one send may have reached the provider, the failure is final. But some providers retry a failed
+        // refund when another send arrives. So after several sends, wait until none of them can still arrive.
         boolean hasOtherSend = facts.sendsThatMayHaveArrived().size() > 1;
         if (!hasOtherSend
                 || contract.key().resend().keepsFailedRefundsFailed()
                 || isFailureAfterLastPossibleArrival()) {
             return onFinalFailure(failed);
         }
-        String text = "failed (" + failed.code() + "), but another send may have arrived since";
+        String text = "failed (" + failed.code() + "), but another send may have reached the provider since then";
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
@@ -171,59 +183,60 @@ public final class RefundPolicy {
             return new Fail(failed.code());
         }
         String text = "failed (" + failed.code() + ")";
-        // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
-        // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which
-        // somebody made by hand under our key, and our own request may still be carried out.
+        // In the review, an operator can send the refund again with a new key, so none of our sends may still be in
+        // flight. If the provider has not accepted any of our sends, the failure may belong to a refund that somebody
+        // created by hand with our key. Our own request could then still arrive and be paid.
         if (!facts.hasAcceptedSend() && !timeLeftForSendToArrive().isNegative()) {
             return lookUpAfter(
-                    Backoff.longer(timeLeftForSendToArrive(), lookupBackoff()), text + ", but a send may still arrive");
+                    Backoff.longer(timeLeftForSendToArrive(), lookupBackoff()),
+                    text + ", but an earlier send may still reach the provider");
         }
-        return onRejectionThatMayPass(reason, text);
+        return onTemporaryDecline(reason, text);
     }
 
     /**
-     * Decides for a refund that the provider has not paid, for a cause that may end. For example, Stripe declines 30.00 for a dispute whose
-     * webhook has not come yet. The checks before the next send find that dispute, and hold the refund. If they find none and the provider
-     * declines again, an operator must look.
+     * Handles a decline or failure whose cause may be temporary. For example, Stripe declines 30.00 because of a dispute whose webhook has
+     * not arrived yet. The checks before the next send find the dispute and put the refund on hold. If they find no dispute and the
+     * provider declines again, the refund needs review.
      */
-    private Decision onRejectionThatMayPass(ReviewReason reason, String text) {
+    private Decision onTemporaryDecline(ReviewReason reason, String text) {
         return reason == ReviewReason.PAYMENT_DISPUTED && facts.isFirstSendTheLatest()
                 ? new Reschedule(
                         NextAction.SEND,
                         Backoff.MIN_WAIT,
-                        Explanation.because(text + "; the payment's disputes are checked"))
+                        Explanation.because(text + "; checking the payment for disputes before the next send"))
                 : waitForCaptureOrReview(reason, text);
     }
 
     /**
-     * Decides after a rejection that has certainly paid nothing. For example, Adyen shows no payments, and rejects 80.00 because their
-     * capture is not through. Only another send can tell when it is: after an hour, and then at doubling intervals of up to a day.
+     * Handles a decline or failure that certainly paid nothing. For example, Adyen declines 80.00 because the payment is not captured yet.
+     * We cannot read payments at Adyen, so only another send shows whether the capture is complete. The first retry follows after an hour,
+     * and the waits then double, up to a day.
      */
-    private Decision waitForCaptureOrReview(ReviewReason reason, String rejection) {
+    private Decision waitForCaptureOrReview(ReviewReason reason, String declineText) {
         Instant since = facts.firstSentUnderAnyKeyAt();
         if (reason != ReviewReason.NOT_CAPTURED
                 || since == null
                 || hasExpired(MAX_WAIT_FOR_CAPTURE, Optional.of(since))) {
-            return review(reason, rejection + "; our request paid nothing");
+            return review(reason, declineText + "; our request paid nothing");
         }
         Duration pause =
                 Backoff.longer(Duration.ofHours(1), Backoff.shorter(Duration.between(since, now), Duration.ofDays(1)));
         return new Reschedule(
-                NextAction.SEND, pause, Explanation.because(rejection + "; the payment is not captured yet"));
+                NextAction.SEND, pause, Explanation.because(declineText + "; the payment is not captured yet"));
     }
 
     private Decision onDeclined(Declined declined) {
-        // A rejection is about one send. It ends the whole refund only if no other send can have paid, or if the
-        // provider
-        // stores its first response to a key, even a rejection: had an earlier send paid, it would have replayed that
-        // success.
+        // A decline applies to one send, and fails the whole refund only if no other send can have paid. That is also
+        // certain if the provider always replays its first response to a key: had an earlier send been paid, the
+        // provider would have replayed that success instead of declining.
         String text = "declined (" + declined.code() + ")";
         if (contract.key().resend().storesRejections() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
         }
         if (!facts.everySendWasDeclined()) {
             return mayResendToLearnOutcome(declined)
-                            && resendOrReview(text + ", and another send got no answer") instanceof Reschedule again
+                            && resendOrReview(text + ", and another send got no response") instanceof Reschedule again
                     ? again
                     : onDeclinedButMayBePaid(text);
         }
@@ -231,10 +244,9 @@ public final class RefundPolicy {
         if (reason == null) {
             return new Fail(declined.code());
         }
-        // The provider replayed its old rejection without evaluating the request, and the cause may have ended since.
-        // The
-        // next claim replaces the key (KeyRenewal). This applies only to a resend: the first send under a key cannot
-        // get a replayed response, and must not start an endless series of new keys.
+        // The provider replayed an old decline without evaluating the request, and the cause may be gone by now. So we
+        // send again, and the next claim replaces the key (see KeyRenewal). This applies only to a resend. The first
+        // send with a key should never get a replayed response, and must not start an endless series of new keys.
         if (declined.replayed()
                 && facts.sendsThatMayHaveArrived().size() > 1
                 && facts.action() == NextAction.SEND
@@ -243,15 +255,18 @@ public final class RefundPolicy {
                     NextAction.SEND,
                     Backoff.delayAfterTries(facts.sendsThatMayHaveArrived().size() - 1),
                     Explanation.because(
-                            text + "; that is the provider's stored response, so it is sent under a new key"));
+                            text
+                                    + "; the provider replayed an earlier response, so the next send uses a new idempotency key"));
         }
-        return onRejectionThatMayPass(reason, text);
+        return onTemporaryDecline(reason, text);
     }
 
     /**
-     * Whether a resend under the same key may settle a send that got no answer, although another send was rejected. For example, Stripe
-     * rejects 45.00 for a low balance, and the response to the send after the top-up is lost. The resend gets the stored response, or makes the
-     * one refund. Two rejections in a row show that the provider stores none, so a third send would settle nothing.
+     * Whether a resend with the same key can reveal the outcome of a send that got no response, although another send was declined.
+     *
+     * <p>For example, Stripe declines 45.00 because the balance is too low. We send again after the top-up, and the response is lost. A
+     * resend either gets Stripe's stored response or creates the one refund. Two declines in a row show that the provider stored no
+     * response, so a third send would reveal nothing.
      */
     private boolean mayResendToLearnOutcome(Declined declined) {
         return declined.reviewReason() != null
@@ -261,8 +276,8 @@ public final class RefundPolicy {
                 && facts.declinedSendsInARow() < 2;
     }
 
-    private Decision onDeclinedButMayBePaid(String rejection) {
-        String text = rejection + ", but another send may have been carried out";
+    private Decision onDeclinedButMayBePaid(String declineText) {
+        String text = declineText + ", but another send may have been paid";
         // Lookups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
         if (absenceCheck.isConfirmed() || isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
@@ -278,8 +293,9 @@ public final class RefundPolicy {
         Explanation why = Explanation.because("not sent: " + notSent.why());
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
         boolean mayHavePaid = !facts.undeclinedSendsThatMayHaveArrived().isEmpty();
-        // A debit of 100.00 that was on its way and then failed leaves nothing to give back. A payment that is unpaid
-        // at first sight goes to review: its id may be that of a failed try, after which the customer has paid.
+        // Example: a direct debit of 100.00 was in progress and then failed, so there is nothing to refund. A payment
+        // that was already unpaid when we first read it needs review instead. Its ID may belong to a failed payment
+        // attempt, and the customer may have paid with a later one.
         if (notSent.reason() == StopReason.CAPTURE_ENDED && facts.hasWaitedForCapture() && !mayHavePaid) {
             return new Fail(notSent.reason().word());
         }
@@ -301,9 +317,10 @@ public final class RefundPolicy {
         StopReason reason = notSent.reason();
         Wait before = facts.currentWait();
         Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
-        // A stop for another cause than the wait's extends the time limit. Example: a refund waits for a capture, and
-        // at the limit the provider is unreachable. The capture may have come meanwhile, so we keep retrying.
-        Duration grace = reason == wait.cause() && !followsSettledReport(reason)
+        // The time limit is extended if this call was stopped for a different reason than the wait itself. Example: a
+        // refund waits for a capture, and the provider is unreachable just as the limit ends. The payment may have been
+        // captured meanwhile, so we keep retrying.
+        Duration grace = reason == wait.cause() && !followsResolvedReport(reason)
                 ? Duration.ZERO
                 : contract.timeLimits().unknownFor();
         if (!timeUntilReview(wait).plus(grace).isPositive() && !isFirstOverdueStopWithNewCause(reason, wait)) {
@@ -324,8 +341,8 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether this is the first call that was stopped after the wait's time limit, and for another cause than before. For example, a refund
-     * waits a day until a webhook about its payment proves false, and its send then gets one 429. It is retried, not sent to review.
+     * Whether this is the first call that was stopped after the time limit, and the reason is a new one. For example, a refund waits a day
+     * until a webhook about its payment proves false, and its send then gets one HTTP 429. That send is retried, and needs no review.
      */
     private boolean isFirstOverdueStopWithNewCause(StopReason reason, Wait wait) {
         Wait before = facts.waitBefore();
@@ -336,16 +353,18 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether the wait was for a report that is settled now, and the provider's list lags behind. For example, two refunds wait a day until
-     * a false line is refuted. One is sent, and PayPal lists it only ten minutes later. The other has not waited a day for that list.
+     * Whether the refund first waited for a report to be checked, and now only waits for the provider's list of refunds to catch up.
+     *
+     * <p>For example, two refunds wait a day until a wrong line in a settlement file is refuted. The first is sent, and PayPal lists it
+     * only ten minutes later. The second refund must not need review, because it has not waited a day for that list.
      */
-    private boolean followsSettledReport(StopReason reason) {
+    private boolean followsResolvedReport(StopReason reason) {
         return reason == StopReason.REFUNDS_UNEXPLAINED
                 && facts.unsentCallsOfCurrentWait().stream()
                         .anyMatch(call -> call.stopReason() == StopReason.EXTERNAL_MONEY_UNCONFIRMED);
     }
 
-    /** For the backoff after a mishap of ours. Forty reads that found a debit still on its way are not forty failures. */
+    /** Counts the failures that increase the backoff. Waiting for the payment is not a failure, even if we have read it forty times. */
     private int countFailedTries() {
         return (int) facts.unsentCallsOfCurrentWait().stream()
                 .filter(call -> !Wait.isAboutPayment(call.stopReason()))
@@ -359,8 +378,8 @@ public final class RefundPolicy {
                 .count();
     }
 
-    // The time until the waiting refund goes to review. The limit restarts whenever sending is paused or resumed,
-    // because nothing is sent during a pause.
+    // Returns the time until a waiting refund needs review. The limit restarts whenever sending is paused or resumed,
+    // because nothing can be sent during a pause.
     private Duration timeUntilReview(Wait wait) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
         Duration limit = switch (wait.cause()) {
@@ -373,7 +392,8 @@ public final class RefundPolicy {
         return Duration.between(now, since.plus(limit));
     }
 
-    // Although the current call was not made, an earlier send may have paid. The review reason is then OUTCOME_UNKNOWN.
+    // The current call was not made, but an earlier send may have been paid. In that case, the review reason is
+    // OUTCOME_UNKNOWN.
     private Decision reviewAfterTimeLimit(Wait wait, Explanation why) {
         return new ManualReview(
                 facts.undeclinedSendsThatMayHaveArrived().isEmpty()
@@ -387,15 +407,15 @@ public final class RefundPolicy {
         boolean maySend = facts.sendsThatMayHaveArrived().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRejections());
-        // While a resend keeps being stopped, the unanswered send may arrive after all. Look it up once it no longer
-        // can.
+        // A send that got no response may still arrive while its resend keeps being stopped. So look the refund up once
+        // that send can no longer arrive.
         Duration untilLookup = untilLastLookup();
         return maySend && (untilLookup == null || untilLookup.isPositive()) ? facts.action() : NextAction.RECONCILE;
     }
 
     private Decision onUnknown(Unknown unknown) {
         return switch (facts.action()) {
-            // A lookup before the visibility delay finds nothing even if the money moved.
+            // A lookup before the end of the visibility delay may find nothing even though the refund was paid.
             case SEND -> lookUpAfter(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
             case RECONCILE -> onInconclusiveLookup("the lookup was inconclusive: " + unknown.why());
         };
@@ -404,10 +424,11 @@ public final class RefundPolicy {
     private Decision onInconclusiveLookup(String text) {
         if (!contract.lookup().findsWithoutId()
                 && facts.sendsThatMayHaveArrived().isEmpty()) {
-            // No send can have reached the provider, and it has no lookup that could confirm that, so send now.
+            // No send can have reached the provider, and the provider has no lookup that could confirm this, so send
+            // now.
             return onNoSendReachedProvider();
         }
-        if (isOnlyAReportAgainstRejection()) {
+        if (isCheckingReportAgainstDecline()) {
             return lookUpAfter(Backoff.longer(absenceCheck.untilNextLookup(now), lookupBackoff()), text);
         }
         if (facts.hasDeclinedSend()) {
@@ -418,13 +439,13 @@ public final class RefundPolicy {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
         if (facts.isLookupUnsupported() && !facts.sendsThatMayHaveArrived().isEmpty()) {
-            // The provider does not support the lookup, so only a resend can reveal the outcome, while it remembers
-            // the key.
+            // The provider has no lookup for this payment. Only a resend can reveal the outcome, and only while the
+            // provider still remembers the key.
             return isResendAllowedNow() && resendOrReview(text) instanceof Reschedule again
                     ? again
                     : review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        // If a lookup needs the provider's refund id, resend under the same key instead: that gets the provider's
+        // If a lookup needs the provider's refund ID, resend with the same key instead. The resend gets the provider's
         // stored response, or pays the refund if the earlier send never arrived.
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
                 ? resendOrReview(text)
@@ -432,10 +453,12 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether the refund waits for the check of a report. For example, Stripe has rejected our only send, and a settlement file says that it
-     * was paid. Once lookups have refuted that line, the rejection counts again, so the refund must not reach a review of its own before.
+     * Whether every send was declined, and the refund only waits for lookups to check a report that says otherwise.
+     *
+     * <p>For example, Stripe declined our only send, and a settlement file lists the refund as paid. Once lookups have refuted that line,
+     * the decline applies again. Until then, the refund should not need review.
      */
-    private boolean isOnlyAReportAgainstRejection() {
+    private boolean isCheckingReportAgainstDecline() {
         Optional<Instant> since = facts.latestInconclusiveLookups().stream()
                 .map(RefundFacts.Call::claimedAt)
                 .findFirst();
@@ -451,7 +474,7 @@ public final class RefundPolicy {
             return onNoSendReachedProvider();
         }
         if (!contract.lookup().findsWithoutId()) {
-            // This provider finds a refund only by its own refund id, so "not found" proves nothing.
+            // This provider finds a refund only by its provider refund ID, so "not found" proves nothing.
             return onInconclusiveLookup(text);
         }
         if (facts.hasDeclinedSend()) {
@@ -459,8 +482,7 @@ public final class RefundPolicy {
         }
         if (!absenceCheck.isConfirmed()) {
             // The refund may not be visible yet, and a resend now could pay twice.
-            return lookUpAfter(
-                    absenceCheck.untilNextLookup(now), text + "; too early or too few lookups to mean anything");
+            return lookUpAfter(absenceCheck.untilNextLookup(now), text + "; more lookups are needed to confirm this");
         }
         // Enough lookups have found nothing, but a resend is safe only while the provider still remembers the key.
         return isResendAllowedNow()
@@ -469,12 +491,12 @@ public final class RefundPolicy {
     }
 
     /**
-     * Puts a review off until an unanswered send can no longer arrive, and has been looked up once more. Operators could not end the refund
-     * any earlier, and that lookup completes the refund if the send has arrived after all.
+     * Postpones a review until a send that got no response can no longer arrive, and has been looked up once more. Operators could not
+     * finish the refund any earlier. If the send did arrive, that last lookup completes the refund, and no review is needed.
      */
     private Decision postponeReviewForLastLookup(ManualReview review) {
         Duration wait = untilLastLookup();
-        // One try is enough, so that a lookup which is stopped again and again cannot put the review off for ever.
+        // One attempt is enough. Otherwise a lookup that keeps being stopped would postpone the review forever.
         boolean hasTriedLastLookup = facts.action() == NextAction.RECONCILE
                 && wait != null
                 && !facts.calls().getLast().claimedAt().isBefore(now.plus(wait));
@@ -482,10 +504,10 @@ public final class RefundPolicy {
                 ? review
                 : lookUpAfter(
                         Backoff.longer(Backoff.MIN_WAIT, wait),
-                        review.why().text() + "; a send got no answer, so it is looked up once more");
+                        review.why().text() + "; a send got no response, so one more lookup follows");
     }
 
-    /** The time until an unanswered send can no longer arrive, when a last lookup is due; null if none is needed or possible. */
+    /** The time until the last lookup is due, when a send without a response can no longer arrive; null if none is needed or possible. */
     private @Nullable Duration untilLastLookup() {
         boolean isNeeded =
                 contract.lookup().findsWithoutId() && facts.needsLookupAfterUnansweredSend(this::latestArrivalOfSend);
@@ -495,11 +517,13 @@ public final class RefundPolicy {
                 : null;
     }
 
-    /** Decides for a refund of which no send can have reached the provider. The fencing token keeps older claims from sending. */
+    /**
+     * Handles a refund whose sends cannot have reached the provider. Sending is safe, because the fence stops older claims from sending.
+     */
     private Decision onNoSendReachedProvider() {
-        String text = "no send can have reached the provider";
-        // If a worker dies before its send, another takes the refund over, looks it up and arrives here. That can
-        // repeat, so it needs backoff and a time limit, or it would loop unnoticed.
+        String text = "nothing has been sent to the provider yet";
+        // If a worker crashes before its send, another worker takes over, looks the refund up and arrives here. That
+        // can happen repeatedly, so it needs a backoff and a time limit. Otherwise the refund would loop unnoticed.
         Wait waiting = facts.currentWait();
         if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
             return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
@@ -509,24 +533,30 @@ public final class RefundPolicy {
         return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
     }
 
-    /** For a send that is confirmed absent or cannot be looked up: a resend under the same key, or a review if it is too late for one. */
+    /**
+     * Handles a send that lookups have confirmed as missing, or that cannot be looked up. Resends with the same key, or starts a review if
+     * it is too late for a resend.
+     */
     private Decision resendOrReview(String text) {
-        // Resends and lookups could alternate for ever, so the first resend after the time limit for unknown outcomes
-        // is the last.
+        // Resends and lookups could alternate forever. So the first resend after the time limit for unknown outcomes is
+        // also the last.
         boolean wasLastResend = facts.lastSendBegunAt()
                 .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.timeLimitsStart(), begun))
                 .isPresent();
         if (wasLastResend) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
         }
-        // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same
-        // response.
+        // The first resend replaces a lost request, so it follows quickly. Later resends wait longer, because the
+        // provider may only replay the same response.
         Duration wait = facts.undeclinedSendsThatMayHaveArrived().size() == 1
                 ? Backoff.MIN_WAIT
                 : Backoff.equalToElapsed(sinceFirstUndeclinedSend());
-        // If the key would be too old by the time of the resend, go to review now.
+        // If the key would be too old by the time of the resend, start the review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
-                ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
+                ? new Reschedule(
+                        NextAction.SEND,
+                        wait,
+                        Explanation.because(text + "; resending with the same idempotency key is safe"))
                 : review(ReviewReason.OUTCOME_UNKNOWN, text + NO_SAFE_RESEND);
     }
 
@@ -535,7 +565,7 @@ public final class RefundPolicy {
         return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
     }
 
-    /** Leaves out the time between a rejection and the next send, such as the wait for a top-up. */
+    /** The time since the first send, not counting the time between a decline and the next send, such as a wait for a top-up. */
     private Duration sinceFirstUndeclinedSend() {
         Instant start = facts.timeLimitsStart().orElse(now);
         return Backoff.shorter(sinceFirstSend(), Duration.between(start, now));
@@ -547,8 +577,8 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether the failure was reported when no send could still arrive at the provider. An earlier report may be outdated by a send that
-     * arrived later and paid (docs/reference/fencing-guards.md, failed-looks-again).
+     * Whether the failure was reported after every send must have arrived. An earlier report can be out of date, because a send that
+     * arrives later can make the provider retry the failed refund and pay it.
      */
     private boolean isFailureAfterLastPossibleArrival() {
         return facts.lastSendBegunAt()
@@ -557,7 +587,7 @@ public final class RefundPolicy {
                 .isPresent();
     }
 
-    /** For how long the latest send may still reach the provider, zero included. Negative once it cannot, or if there was no send. */
+    /** How much longer the latest send may take to reach the provider. Zero still counts. Negative once it is too late, or with no send. */
     private Duration timeLeftForSendToArrive() {
         return facts.lastSendBegunAt()
                 .map(begun -> Duration.between(now, latestArrivalOfSend(begun)))

@@ -19,7 +19,12 @@ import org.jspecify.annotations.Nullable;
 /** The state machine: every allowed transition, as an immutable table. {@code docs/reference/state-machine.md} is generated from it. */
 public final class RefundTransitions {
 
-    /** An allowed change of state. {@code from} is null for a new refund. {@code event} is the event type to publish; null if none is. */
+    /**
+     * An allowed change of state.
+     *
+     * @param from null for a new refund
+     * @param event the type of the event to publish; null if no event is published
+     */
     public record Row(
             @Nullable RefundState from,
             TransitionCause cause,
@@ -52,8 +57,8 @@ public final class RefundTransitions {
             new Row(MANUAL_REVIEW, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
             new Row(MANUAL_REVIEW, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
             new Row(SUCCEEDED, TransitionCause.RETURNED, RETURNED, "refund.returned"),
-            // Operators correct a closed refund whose real outcome differs from the one that we reported. A new event
-            // reports the correction.
+            // Operators can correct a finished refund whose real outcome differs from the one that we reported. A new
+            // event tells the caller about the correction.
             new Row(SUCCEEDED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(FAILED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(RETURNED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
@@ -81,7 +86,7 @@ public final class RefundTransitions {
         return ROWS;
     }
 
-    /** The row for that state and cause. Throws {@link IllegalStateException} if there is none, which is a bug in the calling code. */
+    /** Returns the row for this state and cause. Throws {@link IllegalStateException} if there is none, which indicates a bug. */
     public static Row require(@Nullable RefundState from, TransitionCause cause) {
         Row row = TABLE.get(new StateAndCause(from, cause));
         if (row == null) {

@@ -41,66 +41,76 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gate: the one place that decides whether money may leave. Every send and every manual payout passes it. Leaving a hold or a review
- * only puts a refund back in front of it. {@link #TABLE} has every reason to stop, in the order of checking, and {@link #consequence} says
- * what each leads to. A refund that nothing here stops only waits for its due time, or for the rate limit.
+ * The one place that decides whether money may be paid out. Every send and every manual payout is checked here. A refund that leaves a hold
+ * or a review is checked again, so those exits need no checks of their own.
  *
- * <p>For example, a caller asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so,
- * the row {@code unconfirmedOutflowNote} makes the refund wait. Once the provider has confirmed that money, the row
- * {@code possibleDuplicateNote} sends the refund to review. The refund's {@code pending_reason} quotes the row's note.
+ * <p>{@link #TABLE} lists every reason to stop, in the order of checking, and {@link #consequence} says what each reason leads to. A refund
+ * that no rule stops only waits for its due time or for the rate limit.
  *
- * <p>The refund's column {@code waits_for} has the {@link StopReason} in lower case, or {@code held_} or {@code review_} plus the cause. It
- * says {@code provider} if no rule has stopped the refund; with {@code attempt} still 0, that refund only waits for the rate limit.
+ * <p>For example, a caller requests 30.00, and support has just refunded 30.00 in the provider's dashboard. As long as only a webhook has
+ * reported that, the rule {@code unconfirmedOutflowNote} makes our refund wait. Once the provider has confirmed the dashboard refund, the
+ * rule {@code possibleDuplicateNote} moves our refund to review. The refund's {@code pending_reason} shows the rule's note.
  *
- * <p>Pure. The facts are read under the payment's lock, so no other transaction can change them before the send is recorded.
+ * <p>The refund's {@code waits_for} column holds the {@link StopReason} in lower case, or a reason prefixed with {@code held_} or
+ * {@code review_}. It holds {@code provider} if no rule has stopped the refund. If {@code attempt} is also still 0, the refund is only
+ * waiting for the rate limit.
+ *
+ * <p>The rules are pure functions. Their facts are read while the payment is locked, so no other transaction can change them before the
+ * send is recorded.
  */
 public final class SendRules {
 
     /**
-     * The first row that applies stops the call. {@code onAnyCall} rows apply to sends and lookups, and {@code onSend} rows to sends.
-     * {@code onPayout} rows apply to sends and manual payouts. So do {@code onRead} rows, which check what the provider has just shown.
+     * The rules. The first rule that applies stops the call.
+     *
+     * <ul>
+     *   <li>{@code onAnyCall} rules apply to sends and lookups.
+     *   <li>{@code onSend} rules apply only to sends.
+     *   <li>{@code onPayout} rules apply to sends and manual payouts.
+     *   <li>{@code onRead} rules also apply to both, and check the payment as it was just read from the provider.
+     * </ul>
      */
     // spotless:off
     private static final List<Row> TABLE = List.of(
         // Whether the provider can be called now.
-        onAnyCall(LOOK_UP_FIRST,          SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
+        onAnyCall(LOOK_UP_FIRST,          SendRules::hasUnreadEvidence,       "a new provider report has not been evaluated yet"),
         onAnyCall(WRONG_ACCOUNT,          SendRules::isAccountNotConfigured,  "this instance is not configured for the account"),
         onSend(PAUSED,                    SendRules::pauseNote),
 
-        // Two findings of the payment's read come early, because they make the checks of our own records pointless.
+        // These two checks of the provider's data come early, because they make later checks pointless.
         onRead(PAYMENT_CURRENCY_MISMATCH,  SendRules::currencyDiffersNote),
-        onRead(LOOK_UP_FIRST,             SendRules::listsThisRefund,         "the provider already lists a refund with this key"),
+        onRead(LOOK_UP_FIRST,             SendRules::listsThisRefund,         "the provider already has a refund with this idempotency key"),
 
         // Our own records.
-        onPayout(DISPUTE_LOST,            SendRules::isWhollyChargedBack,     "a lost dispute has taken the whole payment"),
-        onSend(NOT_APPROVED,              SendRules::lacksApproval,           "the refund awaits its approval"),
-        onSend(DECISION_UNAPPROVED,       SendRules::hasWaitingProposal,      "an operator's decision about it was not approved"),
+        onPayout(DISPUTE_LOST,            SendRules::isWhollyChargedBack,     "the whole payment was charged back"),
+        onSend(NOT_APPROVED,              SendRules::lacksApproval,           "the refund is awaiting approval"),
+        onSend(DECISION_UNAPPROVED,       SendRules::hasWaitingProposal,      "an operator's decision on the refund has not been approved"),
         onPayout(DISPUTED,                SendRules::isDisputed,              "the payment is disputed"),
-        onPayout(NOT_CAPTURED,            SendRules::isReportedUncollected,   "the provider says that the payment was not collected"),
+        onPayout(NOT_CAPTURED,            SendRules::isReportedUncollected,   "the provider reports that the payment was not collected"),
         onPayout(EXTERNAL_MONEY_UNCONFIRMED, SendRules::unconfirmedOutflowNote),
-        onPayout(EXTERNAL_MONEY_UNCONFIRMED, SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
-        onPayout(EXTERNAL_MONEY_UNCONFIRMED, PayoutFacts::mayOtherRefundBeUnderWay, "another refund of the payment may be under way"),
+        onPayout(EXTERNAL_MONEY_UNCONFIRMED, SendRules::areRecordsContradicted,  "a provider report contradicts our records of the payment"),
+        onPayout(EXTERNAL_MONEY_UNCONFIRMED, PayoutFacts::mayOtherRefundBeInProgress, "another refund of the payment may be in progress"),
         onPayout(EXCEEDS_REFUNDABLE,      SendRules::exceedsRefundableNote),
         onPayout(POSSIBLE_DUPLICATE,      SendRules::possibleDuplicateNote),
-        onSend(LOOK_UP_FIRST,             SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
+        onSend(LOOK_UP_FIRST,             SendRules::isKeyTooOld,             "the idempotency key may have expired at the provider"),
 
-        // The rest of what the read of the payment shows. If the read got no response, the adapter names the reason.
+        // The remaining checks of the provider's data. If reading the payment failed, the adapter supplies the reason.
         new PayoutRow(SendRules::stopIfReadFailed),
         onRead(NOT_CAPTURED,              SendRules::awaitsCapture,           "the payment is not captured yet"),
         onRead(CAPTURE_ENDED,             SendRules::willNotBeCaptured,       "the provider shows the payment as unpaid, voided or failed"),
         onRead(CAPTURED_LESS,             SendRules::capturedLessNote),
         onSend(PAYMENT_UNSUPPORTED,       SendRules::unsupportedNote),
-        onRead(REFUNDS_UNEXPLAINED,       SendRules::showsUnexplainedRefunds, "the provider has refunded more than we can account for"),
+        onRead(REFUNDS_UNEXPLAINED,       SendRules::showsUnexplainedRefunds, "the provider has refunded more than our records show"),
 
-        // The claim's timing. Last, so that a slow worker does not hide a reason that would stop the next claim too.
-        onSend(STALLED,                   SendRules::lacksCurrentRead,        "the payment has changed since it was read"),
-        onAnyCall(STALLED,                SendRules::wouldOutlastLease,       "the lease would end during the call"),
-        onAnyCall(STALLED,                SendRules::isClaimTooOld,           "the claim is too old for the rate limit that counted it"));
+        // Timing comes last, so that a slow worker does not hide a reason that would also stop the next claim.
+        onSend(STALLED,                   SendRules::hasNoCurrentRead,        "the payment has changed since it was read"),
+        onAnyCall(STALLED,                SendRules::wouldOutlastLease,       "the worker's lease would expire during the call"),
+        onAnyCall(STALLED,                SendRules::isClaimTooOld,           "the worker took too long to start the call"));
     // spotless:on
 
     /**
-     * What {@link RefundPolicy} does about a call that was stopped for this reason. The reasons without a row in the
-     * table come from the provider's adapter, or from building the request.
+     * What {@link RefundPolicy} does about a call that was stopped for this reason. Reasons that are not in the table come from the
+     * provider's adapter, or from building the request.
      */
     public static Consequence consequence(StopReason reason) {
         return switch (reason) {
@@ -124,7 +134,7 @@ public final class SendRules {
             case POSSIBLE_DUPLICATE -> Effect.REVIEW.then(ReviewReason.POSSIBLE_DUPLICATE);
             case CAPTURED_LESS, PAYMENT_UNSUPPORTED -> Effect.REVIEW.then(ReviewReason.CHECK_PAYMENT);
             case CAPTURE_ENDED -> Effect.REVIEW.then(ReviewReason.NOT_CAPTURED);
-            // Not FAIL: with a wrong API key the provider finds no payment at all, and every refund would fail.
+            // Not FAIL: with a wrong API key, the provider finds no payment at all, and every refund would fail.
             case PAYMENT_NOT_FOUND -> Effect.REVIEW.then(ReviewReason.FIX_AND_RESEND);
             case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_SENT.then(ReviewReason.EXCEEDS_REFUNDABLE);
 
@@ -133,23 +143,25 @@ public final class SendRules {
         };
     }
 
-    /** What to do about a stopped call, and the reason for the manual review that follows at once, or when the {@link Wait} runs out. */
+    /**
+     * What to do about a stopped call. {@code review} is the reason for the review that follows immediately, or when the {@link Wait} ends.
+     */
     public record Consequence(Effect effect, ReviewReason review) {}
 
     public enum Effect {
         /** Treat the outcome as unknown, so that a lookup comes next. */
         LOOKUP,
-        /** Try again with backoff, until the provider's time limit for unknown outcomes: one day at the shipped providers. */
+        /** Retry with backoff, until the time limit for unknown outcomes. That limit is one day for the built-in providers. */
         RETRY,
-        /** Wait longer: 25 days for a capture, and 7 days for a seller. */
+        /** Retry for longer: 25 days for a capture, and 7 days for a seller to reconnect. */
         WAIT,
         REVIEW,
-        /** Go to manual review now, but retry instead if an earlier send may have been executed. */
+        /** Start a manual review now. If an earlier send may have been paid, retry instead. */
         REVIEW_UNLESS_SENT,
-        /** End the refund unsent, but retry while an earlier send may have been executed. */
+        /** Finish the refund without sending it. If an earlier send may have been paid, retry instead. */
         FAIL;
 
-        /** Whether the cause may go away by itself. */
+        /** Whether the cause may go away without an operator's help. */
         public boolean isTemporary() {
             return this == RETRY || this == WAIT;
         }
@@ -161,7 +173,7 @@ public final class SendRules {
 
     private SendRules() {}
 
-    /** Why this send or lookup must not be made; null if it may. */
+    /** Returns why this send or lookup must not be made, or null if it may be made. */
     public static @Nullable Rejected findReasonToStop(SendFacts facts) {
         return TABLE.stream()
                 .map(row -> row.stop(facts))
@@ -170,7 +182,7 @@ public final class SendRules {
                 .orElse(null);
     }
 
-    /** What the rows about the payment have against paying this refund, in the table's order; empty if nothing. */
+    /** Returns every reason from the payment's rules not to pay this refund, in the table's order. Empty if there is none. */
     public static List<Rejected> findReasonsToStop(PayoutFacts facts) {
         return TABLE.stream()
                 .map(row -> row instanceof PayoutRow payout ? payout.rule().apply(facts) : null)
@@ -179,9 +191,10 @@ public final class SendRules {
     }
 
     /**
-     * Why the refund must be held, which means that it has no due time and nothing polls it; null if it is not held. An
-     * approval or a dispute can take weeks, so neither holds a refund whose send may have paid: its
-     * time limits must keep running.
+     * Returns why the refund must be put on hold, or null if it must not. A refund on hold has no due time, and nothing polls it.
+     *
+     * <p>An approval or a dispute can take weeks. So a refund is never put on hold if one of its sends may have been paid, because its time
+     * limits must keep running.
      */
     public static @Nullable HoldReason findHold(
             PaymentBooks books, RefundFacts history, boolean lacksApproval, boolean disputed) {
@@ -195,8 +208,8 @@ public final class SendRules {
     }
 
     /**
-     * How many requests a send is expected to make, with the read of its payment. The rate limiter reserves that many, and corrects the
-     * number when the requests are made.
+     * How many HTTP requests a send is expected to make, including the read of its payment. The rate limiter reserves that many, and
+     * corrects the number when the requests are made.
      */
     public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds) {
         return contract.capabilities().readsPayment() && !hasEarlierRefunds
@@ -204,8 +217,8 @@ public final class SendRules {
                 : contract.requestsPerSendWithEarlierRefunds();
     }
 
-    // The conditions of TABLE, in its order. A method named ...Note returns the note, or null if its row does not
-    // apply.
+    // The conditions of TABLE, in the same order. A method whose name ends in Note returns the rule's note, or null if
+    // the rule does not apply.
 
     private static boolean hasUnreadEvidence(SendFacts facts) {
         return facts.claim().hasUnreadEvidence();
@@ -248,16 +261,17 @@ public final class SendRules {
         return facts.disputed() || (facts.read() instanceof Described shown && shown.disputeOpen());
     }
 
-    // Example: Adyen says that the capture of 80.00 has failed, and often captures them again within ten days. So the
-    // refund waits as for a bank debit. Once operators confirm the loss, it exceeds what is refundable, and goes to
-    // review. It does not fail, because Adyen may still capture, and its caller would then think that nothing is owed.
+    // Example: Adyen reports that the capture of 80.00 has failed, but often captures such a payment again within ten
+    // days. So the refund waits, as it would for a direct debit. If operators confirm that the money is lost, the
+    // refund exceeds the refundable balance and needs review. We do not fail it, because Adyen may still capture the
+    // payment, and the caller would then believe that nothing is owed.
     private static boolean isReportedUncollected(PayoutFacts facts) {
         return facts.books().outflowsAwaitingConfirmation().stream()
                 .anyMatch(outflow -> outflow.source() == ReportSource.UNCOLLECTED);
     }
 
-    // An unconfirmed report that money has left the payment may be false, or about one of our own refunds. So the send
-    // waits for the provider to confirm it, instead of going to review.
+    // An unconfirmed report that money has left the payment may be false, or may be about one of our own refunds. So
+    // the send waits for the provider's confirmation, and needs no review yet.
     private static @Nullable String unconfirmedOutflowNote(PayoutFacts facts) {
         List<Outflow> awaited = facts.books().outflowsAwaitingConfirmation();
         return awaited.isEmpty()
@@ -277,16 +291,19 @@ public final class SendRules {
                     + limit.provider().substring(1);
             return provider + " can refund only "
                     + new Money(limit.minor(), books.captured().currency()) + " of this payment"
-                    + (books.givenBackMinor() > 0 ? ", including what is refunded already" : "");
+                    + (books.totalOutflowsMinor() > 0 ? ", including what was refunded already" : "");
         }
-        return books.balance().excess() > 0 ? "other money has left, and too little of the payment remains" : null;
+        return books.balance().excess() > 0
+                ? "other refunds, chargebacks or payouts have left too little of the payment to refund"
+                : null;
     }
 
     private static @Nullable String possibleDuplicateNote(PayoutFacts facts) {
 
-        // The shop has declared that its old system paid this very key. Having seen that money makes no difference.
+        // The caller has declared that its previous system already paid a refund with this operation key. That is a
+        // duplicate even if the requester has seen the money.
         if (facts.books().unreversedOutflowsOf(facts.refund()).stream().anyMatch(Outflow::assigned)) {
-            return "another system has already paid a refund under this key";
+            return "another system has already paid a refund with this operation key";
         }
         DuplicateRule rule = facts.books().duplicateRule();
         if (!rule.isPossibleDuplicate(facts.refund())) {
@@ -294,11 +311,11 @@ public final class SendRules {
         }
         var unseen = new Money(
                 rule.unseenMinor(facts.refund()), facts.books().captured().currency());
-        return unseen + " that the requester has not seen has left the payment, or is about to";
+        return unseen + " has left the payment or is about to, and the requester has not seen that amount";
     }
 
-    // RefundPolicy checks the key's age when it decides on a resend, but backoff, the queue and pauses can delay that
-    // for any time.
+    // RefundPolicy checks the key's age when it decides to resend. We check again here, because backoff, the queue and
+    // pauses can delay the resend for any length of time.
     private static boolean isKeyTooOld(SendFacts facts) {
         return facts.refund().history().isKeyTooOld(contract(facts), facts.now());
     }
@@ -317,8 +334,8 @@ public final class SendRules {
         return shown(facts).capture() == Capture.ENDED;
     }
 
-    // Example: the caller registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
-    // 30.00 sent, but not one of 70.00.
+    // Example: the caller registered 100.00, but the provider captured only 60.00. Operators may still decide to send a
+    // refund of 30.00, but not one of 70.00.
     private static @Nullable String capturedLessNote(PayoutFacts facts) {
         long captured = shown(facts).captured().minor();
         return captured < facts.books().captured().minor()
@@ -328,8 +345,8 @@ public final class SendRules {
                 : null;
     }
 
-    // Operators can have an unsupported payment refunded anyway, unless it is split with a seller: only the account's
-    // settings or the refund's provider fields can say who bears such a refund.
+    // Operators may decide to refund an unsupported payment anyway, unless the payment is split with a seller. For a
+    // split payment, only the account's settings or the refund's provider fields can specify who pays for the refund.
     private static @Nullable String unsupportedNote(SendFacts facts) {
         return facts.payout().read() instanceof Described shown
                         && (shown.split() != PaymentRead.Split.NONE
@@ -343,7 +360,7 @@ public final class SendRules {
                 && !facts.overruled().contains(REFUNDS_UNEXPLAINED);
     }
 
-    private static boolean lacksCurrentRead(SendFacts facts) {
+    private static boolean hasNoCurrentRead(SendFacts facts) {
         return contract(facts).canReadRefundsOfPayment()
                 && facts.payout().read().equals(PaymentRead.NOT_READ);
     }
@@ -355,7 +372,8 @@ public final class SendRules {
                 .isAfter(facts.claim().leaseUntil());
     }
 
-    // A call that began with a read is already under way. However slow the provider is, only the lease limits it.
+    // If the worker has already read the payment, its call is in progress. Then only the lease limits it, however slow
+    // the provider is.
     private static boolean isClaimTooOld(SendFacts facts) {
         return !(facts.payout().read() instanceof Described)
                 && facts.now().isAfter(facts.claim().beginBy());
@@ -371,7 +389,8 @@ public final class SendRules {
     }
 
     private static ProviderContract contract(SendFacts facts) {
-        return Objects.requireNonNull(facts.contract(), "an earlier row stops the call");
+        return Objects.requireNonNull(
+                facts.contract(), "the rule isAccountNotConfigured stops the call before this one runs");
     }
 
     private static Described shown(PayoutFacts facts) {
@@ -383,7 +402,7 @@ public final class SendRules {
         Rejected stop(SendFacts facts);
     }
 
-    /** A row about the payment. It needs no claim, so it can also decide on a manual payout. */
+    /** A rule about the payment. It needs no claim, so it can also check a manual payout. */
     private record PayoutRow(Function<PayoutFacts, @Nullable Rejected> rule) implements Row {
         @Override
         public @Nullable Rejected stop(SendFacts facts) {

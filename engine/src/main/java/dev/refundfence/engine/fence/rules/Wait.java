@@ -8,26 +8,27 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a refund's calls do not reach the provider, and since when by the database's clock. If the wait outlasts its time limit, the refund
- * goes to manual review.
+ * Why a refund's calls are not reaching the provider, and since when by the database's clock. If the wait exceeds its time limit, the
+ * refund needs manual review.
  *
- * <p>For example, the provider is unreachable from 10:00, and the refund goes to review a day later. Operators retry it, which ends that
- * wait. If the next send gets one 429, a new wait begins, with a whole day of retries.
+ * <p>For example, the provider is unreachable from 10:00, and the refund needs review a day later. Operators retry the refund, which ends
+ * that wait. If the next send gets one HTTP 429, a new wait starts, with another full day of retries.
  */
 public record Wait(StopReason cause, Instant since) {
 
     /**
-     * The refund's wait after this attempt to call the provider; null if the refund is not waiting then.
+     * Returns the refund's wait after this attempt to call the provider, or null if the refund is no longer waiting.
      *
-     * @param hasOpenSend whether a send may have reached the provider. If none has, a lookup that gets through does not end the wait,
-     *     because the refund has still to be sent
+     * @param hasOpenSend whether any send may have reached the provider. If none has, a successful lookup does not end the wait, because
+     *     the refund still has to be sent
      */
     public static @Nullable Wait afterCall(@Nullable Wait before, RefundFacts.Call call, boolean hasOpenSend) {
         if (!call.isUnsent()) {
             return hasOpenSend ? null : before;
         }
         StopReason cause = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-        // A send begins only once its payment allows that, so its 429 starts a wait of its own.
+        // A send starts only after the payment has passed its checks. So if that send gets an HTTP 429, the wait for
+        // the payment is over, and a new wait starts.
         boolean hasSendBegun = call.kind() == NextAction.SEND && call.calledAt() != null;
         return before == null || (isAboutPayment(before.cause) && hasSendBegun && cause != before.cause)
                 ? new Wait(cause, call.claimedAt())
@@ -35,12 +36,14 @@ public record Wait(StopReason cause, Instant since) {
     }
 
     /**
-     * The wait after one more call that did not reach the provider. Only a cause of higher priority restarts the time limit, so causes that
-     * alternate cannot put it off for ever. For example, a read's 429 does not restart the 25 days that we wait for a capture.
+     * Returns the wait after one more call that did not reach the provider. Only a cause of higher priority restarts the time limit, so two
+     * alternating causes cannot postpone the review forever. For example, an HTTP 429 while reading the payment does not restart the 25
+     * days that we wait for a capture.
      *
-     * <p>The exception is a seller's disconnection, which starts a wait of its own, as does whatever we learn about the payment afterwards. Otherwise operators
-     * would see {@code seller_disconnected}, and their {@code send_again} would overrule refunds that nobody has explained. A 429 or a
-     * timeout says nothing about the seller, so it does not restart the seller's seven days.
+     * <p>The exception is a disconnected seller. The disconnection always starts a new wait, and so does any problem with the payment that
+     * we find afterward. Otherwise operators would still see {@code seller_disconnected}, and choosing {@code send_again} would overrule
+     * unexplained refunds that they never saw. An HTTP 429 or a timeout says nothing about the seller, so it does not restart the seller's
+     * seven days.
      */
     Wait afterCall(StopReason next, Instant at) {
         if (next != cause
@@ -48,15 +51,15 @@ public record Wait(StopReason cause, Instant since) {
                         || (cause == StopReason.SELLER_DISCONNECTED && isAboutPayment(next)))) {
             return new Wait(next, at);
         }
-        // These two replace each other, so that no review says "not captured" while a read stops at unexplained
-        // refunds.
+        // These two causes replace each other, so that a review never says "not captured" when the send was really
+        // stopped by unexplained refunds.
         boolean areOfEqualPriority =
                 EnumSet.of(cause, next).equals(EnumSet.of(StopReason.NOT_CAPTURED, StopReason.REFUNDS_UNEXPLAINED));
         int comparison = areOfEqualPriority ? 0 : Integer.compare(priority(next), priority(cause));
         return comparison < 0 ? this : new Wait(next, comparison > 0 ? at : since);
     }
 
-    /** Whether the refund was stopped by its payment's state, and not by trouble with the provider or with our workers. */
+    /** Whether the call was stopped by the state of the payment, and not by a problem with the provider or our workers. */
     public static boolean isAboutPayment(@Nullable StopReason cause) {
         return switch (cause) {
             case NOT_CAPTURED, DISPUTED, EXTERNAL_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, SELLER_DISCONNECTED -> true;

@@ -1,4 +1,7 @@
-/** Whether a refund may be sent, and what follows from the provider's answer. Pure: no clock, no I/O. */
+/**
+ * The rules that decide whether a refund may be sent ({@code SendRules}), and what happens after each provider call ({@code RefundPolicy}).
+ * They are pure functions, which use no clock and no I/O. The package {@code dev.refundfence.engine.fence} defines the terms.
+ */
 @NullMarked
 package dev.refundfence.engine.fence.rules;
 

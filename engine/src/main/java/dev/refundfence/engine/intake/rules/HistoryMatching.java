@@ -15,28 +15,28 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the refunds that a caller declares as made by another system with those that we already know, so that none is deducted twice. For
- * example, it declares 15.00 of 3 June without an id, and Stripe lists re_1 of 15.00 of 4 June. They are one refund. If the match is
- * uncertain they count as two, which only lowers what is refundable. Pure.
+ * Matches the earlier refunds that a caller declares to the refunds that we already know, so that no refund is deducted twice. For example,
+ * the caller declares 15.00 on June 3 without an ID, and Stripe lists re_1 for 15.00 on June 4. These are the same refund. If a match is
+ * uncertain, the two count separately, which can only make the refundable balance too low.
  */
 public final class HistoryMatching {
 
-    /** How far the caller's and the provider's date of one refund may differ: one may be Friday's request, the other Monday's payout. */
+    /** The largest allowed difference between the caller's and the provider's date. A refund requested on Friday may be paid on Monday. */
     private static final Duration MAX_DATE_DIFFERENCE = Duration.ofDays(3);
 
     private HistoryMatching() {}
 
     /**
-     * A refund of the payment, from our records or from its provider's list.
+     * A refund of the payment, from our records or from the provider's list.
      *
-     * @param reference the provider's id of the refund, or a name of ours if it has none
-     * @param hasProviderId whether the reference is the provider's id
+     * @param reference the provider's refund ID, or an ID that we generated if there is none
+     * @param hasProviderId whether {@code reference} is the provider's ID
      * @param amount null if unknown
-     * @param madeBy a time by which the provider had made it; null if unknown
-     * @param operationKey the key of our refund request that it has paid; null if it belongs to none
-     * @param shouldBeDeclared whether the caller's declaration should contain it, because it was declared before, or the provider lists all
+     * @param madeBy a time by which the provider had created the refund; null if unknown
+     * @param operationKey the key of our refund request that this refund paid; null if there is none
+     * @param shouldBeDeclared whether we expect the caller to declare this refund, because it did before or because the provider lists all
      *     refunds
-     * @param paidAnotherWay whether it is a transfer, which never matches a refund at the provider
+     * @param paidAnotherWay whether this is a manual payout, which never matches a refund at the provider
      */
     public record KnownRefund(
             String reference,
@@ -48,12 +48,10 @@ public final class HistoryMatching {
             boolean shouldBeDeclared,
             boolean paidAnotherWay) {}
 
-    /**
-     * Maps the index of each declared refund to its match. No known refund is used twice. One without a match has no entry.
-     */
+    /** Maps the index of each declared refund to its match. Each known refund is matched at most once. Unmatched refunds have no entry. */
     public static Map<Integer, KnownRefund> match(
             List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {
-        List<BiPredicate<EarlierRefund, KnownRefund>> rulesSurestFirst = List.of(
+        List<BiPredicate<EarlierRefund, KnownRefund>> rulesMostCertainFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
                 (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && (other.lowersBalance() || other.shouldBeDeclared())
@@ -77,7 +75,7 @@ public final class HistoryMatching {
         List<KnownRefund> unmatched = new ArrayList<>(known);
         unmatched.sort(Comparator.comparing(KnownRefund::madeBy, Comparator.nullsLast(Comparator.naturalOrder())));
         Map<Integer, KnownRefund> matches = new HashMap<>();
-        for (BiPredicate<EarlierRefund, KnownRefund> rule : rulesSurestFirst) {
+        for (BiPredicate<EarlierRefund, KnownRefund> rule : rulesMostCertainFirst) {
             for (int i : indexesDatedFirst) {
                 unmatched.stream()
                         .filter(other ->

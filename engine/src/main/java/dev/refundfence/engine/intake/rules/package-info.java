@@ -1,4 +1,7 @@
-/** Matches the earlier refunds that a caller declares with those that the provider shows. Pure: no clock, no I/O. */
+/**
+ * The rules that match declared earlier refunds to known refunds, and that compute how much one operator may refund without a second
+ * approval. The rules are pure functions: they use neither a clock nor I/O.
+ */
 @NullMarked
 package dev.refundfence.engine.intake.rules;
 

@@ -115,7 +115,7 @@ public record DecisionFacts(
                 || job.reviewReason() != ReviewReason.AMOUNT_MISMATCH) {
             return null;
         }
-        Outflow payout = BookingRules.provenPayout(outflowsOfSubject());
+        Outflow payout = ConfirmSucceededRules.provenPayout(outflowsOfSubject());
         return payout == null || payout.amount() == null || job.amount().equals(payout.amount())
                 ? null
                 : books.entry(payout);
@@ -126,7 +126,10 @@ public record DecisionFacts(
         return books.duplicateRule().externalTo(refund());
     }
 
-    /** The books as the gate sees a manual payout of the refund. It has seen nothing until operators answer {@code both_owed}. */
+    /**
+     * The payment's records as the send rules see them for a manual payout of this refund. A manual payout counts as having seen no
+     * external money until operators choose {@code both_owed}.
+     */
     PaymentBooks booksOfManualPayout() {
         return books.withManualPayoutOf(refund(), reviewed().bothOwedMinor());
     }
@@ -137,7 +140,9 @@ public record DecisionFacts(
                 0, payout.duplicateRule().unseenMinor(payout.refund(reviewed().id())));
     }
 
-    /** The books on which {@code both_owed} is decided: those of the send that it releases, or else those of a manual payout. */
+    /**
+     * The payment's records that {@code both_owed} applies to: those of the send that it would release, or else those of a manual payout.
+     */
     private PaymentBooks booksOfNextPayout() {
         return isInReviewAsPossibleDuplicate() ? books : booksOfManualPayout();
     }
@@ -147,7 +152,7 @@ public record DecisionFacts(
         return next.duplicateRule().isPossibleDuplicate(next.refund(reviewed().id()));
     }
 
-    /** What operators are shown, and what counts as seen once they answer {@code both_owed}. */
+    /** The external money that operators are shown. It counts as seen once they choose {@code both_owed}. */
     public ReviewState.ExternalMoney externalMoneyOfNextPayout() {
 
         if (job == null) {
@@ -170,7 +175,10 @@ public record DecisionFacts(
                 payout.seenMinor());
     }
 
-    /** The external money that was for something else. Ending as paid another way overwrites the refund's own seen amount. */
+    /**
+     * The external money that the refund had seen before {@code already_paid}, and that was therefore for something else. It is kept
+     * separately because finishing a refund as paid another way overwrites its seen amount.
+     */
     public long seenBeforeAlreadyPaidMinor() {
         return refund().state() == RefundState.PAID_ANOTHER_WAY
                 ? reviewed().seenAtAlreadyPaidMinor()
@@ -297,14 +305,14 @@ public record DecisionFacts(
         };
     }
 
-    public OtherMoney otherMoney() {
-        return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.externalMinor());
+    public OtherRefundTotals otherRefundTotals() {
+        return job == null ? OtherRefundTotals.NONE : OtherRefundTotals.of(books, refund(), payment.externalMinor());
     }
 
     /** The text, such as {@code send 15.00 EUR}, that the approver of this proposal must quote to confirm what it does to the money. */
     public String effectText(StoredProposal proposal) {
         return proposal.status() == ProposalStatus.REQUESTED
-                ? otherMoney().effectTextOfSend(requestedAmount())
+                ? otherRefundTotals().effectTextOfSend(requestedAmount())
                 : proposal.effect();
     }
 
@@ -327,7 +335,7 @@ public record DecisionFacts(
                 job != null && books.duplicateRule().isPossibleDuplicate(refund()),
                 job == null ? 0 : shortfallMinor(),
                 job != null && job.canCancel(),
-                otherMoney(),
+                otherRefundTotals(),
                 disputed(),
                 disputes.open(),
                 casesOfSubject().stream().map(Case::stored).toList(),

@@ -20,8 +20,8 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     @Nullable
     Rejected rejectionToEndUnpaid() {
 
-        // The provider has answered every send, and has failed or returned the refund.
-        // Nothing can still arrive, so there is no reason to wait.
+        // The provider responded to every send, and the refund failed or was returned. No request can still be in
+        // flight, so there is no reason to wait.
         if (history.state().isClosed() && facts().lastUnansweredSendAt().isEmpty()) {
             return null;
         }
@@ -50,13 +50,13 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
         return rejected == null && mayIdempotencyKeyHaveExpired()
                 ? new Rejected(
                         Obstacle.PROVIDER_KEY_EXPIRED,
-                        "the provider may have forgotten the key: a send now could be a second refund")
+                        "the idempotency key may have expired at the provider, so sending the refund again could pay it twice")
                 : rejected;
     }
 
     /**
-     * For a send with other parameters, which needs a new idempotency key. The provider would not recognise it as a repeat. For example, a
-     * send of 100.00 is rejected, and the response to a second one is lost. A new key might then pay a second 100.00.
+     * For a send with changed parameters, which needs a new idempotency key, so the provider cannot detect a duplicate. For example, a send
+     * of 100.00 is declined, and the response to a second send is lost. A third send with a new key could pay the 100.00 twice.
      */
     @Nullable
     Rejected rejectionToSendUnderNewKey() {
@@ -64,8 +64,8 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
         return rejected == null && !isEverySendDeclined()
                 ? new Rejected(
                         Obstacle.LOOK_UP_FIRST,
-                        "an earlier send may have been carried out, so a changed request could be a second refund:"
-                                + " use look_up_again or send_again first")
+                        "the provider may have processed an earlier request, so sending a changed request could pay the"
+                                + " refund twice; use look_up_again or send_again first")
                 : rejected;
     }
 
@@ -76,7 +76,8 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
         return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterRetryableFailure()
                 ? new Rejected(
                         Obstacle.TOO_EARLY,
-                        "a send may still be carried out; decide in " + OperatorText.formatDuration(untilArrived),
+                        "the provider may still process an earlier request for this refund; try again in "
+                                + OperatorText.formatDuration(untilArrived),
                         untilArrived)
                 : null;
     }
@@ -90,7 +91,7 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
                         && facts().needsLookupAfterUnansweredSend(this::endOfWaitForSend)
                 ? new Rejected(
                         Obstacle.LOOK_UP_FIRST,
-                        "a send may have been carried out after the last lookup: use look_up_again first")
+                        "the provider may have processed the refund since the last lookup; use look_up_again first")
                 : null;
     }
 

@@ -5,7 +5,7 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of an operator's decision, with our records of what they name.
+ * The details of an operator's decision, together with the records that they refer to.
  *
  * @param providerRefund what {@code provider_refund_id} names; null if it is not given, or we have no record of that id
  * @param sendsOfPaidRefund for a decision about the payment, the sends of the refund that {@code outflow} pays; null if it pays none

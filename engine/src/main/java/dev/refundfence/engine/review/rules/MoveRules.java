@@ -7,9 +7,11 @@ import dev.refundfence.engine.review.rules.ResolutionResult.Rejected;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a payment may go to another caller. For example, support registers 100.00 for the outlet and not for the shop, and asks for 30.00.
- * Once that request is rejected, the payment can be moved. Had the 30.00 been sent, it could not: an operation key holds only within one
- * caller, so the shop's request for the same 30.00 would not be recognised as a repeat.
+ * Decides whether a payment can be moved to another caller.
+ *
+ * <p>For example, support registers a payment of 100.00 for the caller "outlet" instead of "shop", and requests a refund of 30.00. Once
+ * that request is rejected, the payment can be moved. If the 30.00 had been sent, it could not be moved. Operation keys are unique only
+ * within one caller, so the shop's request for the same 30.00 would not be detected as a duplicate.
  */
 public final class MoveRules {
 
@@ -40,16 +42,18 @@ public final class MoveRules {
                 .findFirst()
                 .map(open -> new Rejected(
                         Obstacle.NOT_APPLICABLE,
-                        "the refund " + open.operationKey() + " is open; reject or cancel it first"))
+                        "refund " + open.operationKey()
+                                + " is still open; reject or cancel it before you move the payment"))
                 .orElse(null);
     }
 
     static @Nullable Rejected rejection(Facts move) {
         if (!move.isVisible()) {
-            return new Rejected(Obstacle.ROLE_MISSING, "moving a payment needs an account that may see both callers");
+            return new Rejected(
+                    Obstacle.ROLE_MISSING, "moving a payment requires an account with access to both callers");
         }
         if (move.isIdTaken()) {
-            return new Rejected(Obstacle.NOT_APPLICABLE, "that caller has a payment of this id already");
+            return new Rejected(Obstacle.NOT_APPLICABLE, "to_caller already has a payment with this ID");
         }
         return null;
     }

@@ -26,9 +26,10 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
     // once the caller registers the payment under the right id.
     private static final Rejected WRONG_PAYMENT_ID = new Rejected(
             Obstacle.PAYMENT_UNREAD,
-            "the provider shows nothing as captured under this payment's provider_payment_id: dismiss a transfer that was recorded"
-                    + " here, and have the caller correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the caller must"
-                    + " register the right payment anew");
+            "the provider shows no captured payment with this provider_payment_id."
+                    + " Dismiss any manual payout recorded on this payment, and have the caller correct the ID (POST"
+                    + " /v1/payments/{id}/correction). If a refund was already sent, the caller must register the correct"
+                    + " payment separately");
 
     /** The payment read that this decision needs; null if none. A decision to send needs none, because the send reads the payment. */
     public @Nullable PaymentQuery requiredQuery(Resolution resolution, boolean isApproval) {
@@ -59,7 +60,7 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
     /** The provider's answer to {@link #requiredQuery}, whose refunds are stored already, and the database's time before that call. */
     public record CompletedRead(PaymentRead answer, Instant askedAt) {}
 
-    /** Whether the decision is a manual payout that must pass the gate. */
+    /** Whether the decision is a manual payout that must pass the send rules. */
     public boolean passesGate(Resolution resolution) {
         return resolution == Resolution.PAID_ANOTHER_WAY && needsProvidersCurrentRefunds(resolution);
     }
@@ -95,13 +96,17 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 : null;
     }
 
-    /** A recorded transfer is a fact, so it passes no gate. The read only shows whether it was recorded on the right payment. */
+    /**
+     * A recorded manual payout has already happened, so the send rules do not apply. Fetching the payment only verifies that the payout was
+     * recorded on the right payment.
+     */
     private static @Nullable Rejected rejectionToConfirmTransfer(PaymentRead read) {
 
         if (read instanceof PaymentRead.Described shown && shown.capture() == Capture.AWAITED) {
             return new Rejected(
                     Obstacle.PAYMENT_UNREAD,
-                    "the payment's own money has not arrived yet, and may never: try again when the provider shows it as captured");
+                    "the customer's payment has not been captured yet, and may still fail;"
+                            + " try again when the provider shows it as captured");
         }
         if (read instanceof PaymentRead.Described shown
                 && (shown.capture() == Capture.ENDED || shown.captured().minor() == 0)) {
@@ -112,10 +117,10 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
         return read instanceof PaymentRead.NoResponse(ProviderOutcome.NotSent notSent, var hint)
                 ? new Rejected(
                         Obstacle.PAYMENT_UNREAD,
-                        "the provider did not show a payment under this id (" + notSent.why()
-                                + "): try again. If you have"
-                                + " checked the id there, use confirm_outflow on the transfer; if it is wrong, dismiss the transfer,"
-                                + " have the caller correct the id, and record the transfer again")
+                        "the payment could not be fetched from the provider (" + notSent.why()
+                                + "); try again. If you have verified the payment ID with the provider, use confirm_outflow on the"
+                                + " manual payout. If the ID is wrong, dismiss the manual payout, have the caller correct the ID, and"
+                                + " record the payout again")
                 : null;
     }
 }

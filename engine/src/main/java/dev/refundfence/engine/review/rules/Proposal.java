@@ -19,12 +19,12 @@ public record Proposal(
         Justification justification,
         String proposedBy) {
 
-    /** Throws an {@link IllegalArgumentException} that names the field which the resolution lacks or does not take. */
+    /** Throws an {@link IllegalArgumentException} that names the field if a required field is missing or an unexpected one is set. */
     public Proposal {
         String word = resolution.word();
         if (resolution.isAboutPayment() != subject instanceof Subject.OfPayment) {
-            throw new IllegalArgumentException(
-                    "resolution: " + word + " is about a " + (resolution.isAboutPayment() ? "payment" : "refund"));
+            throw new IllegalArgumentException("resolution: " + word + " applies only to a "
+                    + (resolution.isAboutPayment() ? "payment" : "refund"));
         }
         boolean confirmsSuccess = resolution == Resolution.CONFIRM_SUCCEEDED;
         boolean namesOutflow = resolution == Resolution.CONFIRM_OUTFLOW || resolution == Resolution.DISMISS_OUTFLOW;
@@ -45,12 +45,12 @@ public record Proposal(
     private static void requirePresentExactlyIf(
             String resolution, String field, boolean needed, @Nullable Object value) {
         if (needed != (value != null)) {
-            throw new IllegalArgumentException(resolution + (needed ? " needs " : " does not take ") + field);
+            throw new IllegalArgumentException(resolution + (needed ? " requires " : " does not accept ") + field);
         }
     }
 
     /**
-     * Why the operator decides so. {@code evidence}: what they have checked, or where to find it. Both texts have at most 1000 characters,
+     * The operator's justification. {@code evidence} is what they checked, or where to find it. Both texts can have up to 1,000 characters,
      * the size of their columns; the review API allows 500.
      */
     public record Justification(String evidence, String reason) {}

@@ -26,7 +26,7 @@ public sealed interface ResolutionResult extends DecisionStep {
     enum Obstacle {
         NOT_FOUND,
         ROLE_MISSING,
-        /** Operators cannot approve their own proposals, or the refunds that they asked for. */
+        /** Operators cannot approve their own proposals or their own refund requests. */
         SELF_APPROVAL,
         /** The proposal's author is no longer a reviewer. This voids the proposals of a stolen account once that is disabled. */
         AUTHOR_REMOVED,
@@ -40,12 +40,15 @@ public sealed interface ResolutionResult extends DecisionStep {
         /** Another refund, a chargeback or a transfer may already have paid the customer for the same thing. */
         MAY_BE_PAID,
         PAYMENT_DISPUTED,
-        /** Before a bank transfer we fetch the payment from its provider. That failed, or contradicts what the caller registered. */
+        /**
+         * The payment must be fetched from its provider before a manual payout. The fetch failed, or contradicts what the caller
+         * registered.
+         */
         PAYMENT_UNREAD,
 
-        /** Our last request to pay the refund may still be executed, or we must ask the provider about the refund before rejecting it. */
+        /** The provider may still process our last request, or the refund must be looked up before it can be rejected. */
         TOO_EARLY,
-        /** The provider must be asked about the refund first, because our request to pay it may have been executed since we last asked. */
+        /** The refund must be looked up first, because the provider may have processed our request since the last lookup. */
         LOOK_UP_FIRST,
         /** The approved refund would take its caller over the daily limit. */
         DAILY_LIMIT_EXCEEDED,

@@ -5,7 +5,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.rules.PayoutFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
-import dev.refundfence.engine.intake.rules.AloneAllowance;
+import dev.refundfence.engine.intake.rules.SingleOperatorAllowance;
 import dev.refundfence.engine.review.rules.DecisionFacts.Case;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
@@ -34,11 +34,12 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
 
     private static final Rejected AWAITS_PROVIDER_CHECK = new Rejected(
             Obstacle.MAY_BE_PAID,
-            "a report contradicts our records: try again when the payment has been read, or decide its case");
+            "a report about this payment conflicts with our records;"
+                    + " try again after the payment has been checked with the provider, or resolve its open case");
 
     private static final Rejected DISPUTED = new Rejected(
             Obstacle.PAYMENT_DISPUTED,
-            "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
+            "the payment is disputed, so the customer may be refunded through a chargeback; wait until the dispute is decided");
 
     /**
      * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
@@ -53,7 +54,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
     }
 
     /** The resolutions that apply, the safest first. {@code suggested}: the {@link #suggestedDetails}, with what they name. */
-    public List<ReviewState.Choice> choices(LoadedDetails suggested, AloneAllowance allowance) {
+    public List<ReviewState.Choice> choices(LoadedDetails suggested, SingleOperatorAllowance allowance) {
         long aloneUpToMinor = allowance.leftMinor(facts.books(), facts.operationKey());
         return applicableResolutions()
                 .map(resolution -> {
@@ -73,8 +74,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                     Obstacle.NOT_APPLICABLE,
                     facts.job() != null && facts.refund().state() == RefundState.READY
                             ? resolution.word()
-                                    + " does not apply to a refund that is waiting; to stop the refund, cancel it"
-                            : resolution.word() + " does not apply as things stand; what applies: "
+                                    + " does not apply to a refund that is still in progress; to stop the refund, cancel it"
+                            : resolution.word() + " does not apply in the current state; available resolutions: "
                                     + applicableResolutions()
                                             .map(Resolution::word)
                                             .toList());
@@ -127,7 +128,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         || (facts.refund().state().isClosed()
                                 && !facts.outflowsPayingRefund(OutflowKind.REFUND)
                                         .isEmpty()
-                                && (facts.refund().booking() == null
+                                && (facts.refund().recordedPayout() == null
                                         || closedRefundMismatch() == CaseReason.RECORDED_REFUND_MISMATCH
                                         || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL));
             case PAID_ANOTHER_WAY ->
@@ -156,20 +157,21 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         ? null
                         : new Rejected(
                                 Obstacle.NOT_APPLICABLE,
-                                "outflow must be the id of an outflow of this payment that is not decided that way already");
+                                "outflow must be the ID of a refund, chargeback or manual payout on this payment that does not"
+                                        + " already have the status you are setting");
             case ACCEPT_DIFFERENCE ->
                 isOpenAcceptableCase(facts.findCase(details.caseId()))
                         ? null
                         : new Rejected(
                                 Obstacle.NOT_APPLICABLE,
-                                "case_id must be the id of an open difference of this payment; a hint or a transfer is confirmed or"
-                                        + " dismissed instead");
+                                "case_id must be the ID of an open difference on this payment;"
+                                        + " for an unconfirmed report or a manual payout, use confirm_outflow or dismiss_outflow instead");
             case CLOSE_DISPUTE ->
                 facts.openDispute(details.disputeId()) != null
                         ? null
                         : new Rejected(
                                 Obstacle.NOT_APPLICABLE,
-                                "dispute_id must be the id of an open dispute of this payment");
+                                "dispute_id must be the ID of an open dispute on this payment");
             case MOVE_PAYMENT -> MoveRules.rejection(Objects.requireNonNull(loaded.move()));
             default -> null;
         };
@@ -234,10 +236,11 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                 ? null
                 : new Rejected(
                         Obstacle.NOT_APPLICABLE,
-                        "our records have no confirmed money for "
+                        "no confirmed payout covers "
                                 + new Money(missing, facts.currency())
-                                + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
-                                + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
+                                + " of this refund. If the customer received that amount, wait for the provider to report it, or use"
+                                + " confirm_outflow or record_transfer."
+                                + " Otherwise, correct the refund with confirm_succeeded or confirm_nothing_moved");
     }
 
     private @Nullable Rejected rejectionOfManualPayout() {
@@ -264,14 +267,16 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             return new Rejected(
                     Obstacle.PAYOUT_RECORDED,
                     payouts.getFirst().describe()
-                            + " counts for this refund: book it, or have two operators dismiss it");
+                            + " is recorded as a payout for this refund; confirm that it paid the refund, or have two operators dismiss it");
         }
         return !facts.reviewed().hasUnreadEvidence()
                 ? null
-                : new Rejected(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
+                : new Rejected(
+                        Obstacle.REVIEW_CHANGED,
+                        "a new report from the provider is still being processed; reload and try again");
     }
 
-    /** Why the gate stops a manual payout with these facts; null if it does not. */
+    /** Returns the reason why the send rules stop a manual payout with these facts, or null if they allow it. */
     static @Nullable Rejected rejectionByGate(PayoutFacts payout) {
         return SendRules.findReasonsToStop(payout).stream()
                 .findFirst()
@@ -285,16 +290,17 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             case POSSIBLE_DUPLICATE ->
                 new Rejected(
                         Obstacle.MAY_BE_PAID,
-                        stop.note() + ": if that money is for something else, answer both_owed first");
+                        stop.note() + "; if that money was for something else, use both_owed first");
             case EXTERNAL_MONEY_UNCONFIRMED ->
-                new Rejected(Obstacle.MAY_BE_PAID, stop.note() + ": try again when that is settled");
+                new Rejected(Obstacle.MAY_BE_PAID, stop.note() + "; try again when the outcome is known");
             case DISPUTE_LOST, EXCEEDS_REFUNDABLE -> new Rejected(Obstacle.MAY_BE_PAID, stop.note());
             default ->
                 new Rejected(
                         Obstacle.PAYMENT_UNREAD,
                         stop.note()
-                                + ": check the payment and its registration, and try again; if you have paid anyway, use"
-                                + " record_transfer on the payment, or confirm_outflow on a transfer that is already recorded");
+                                + "; check the payment and how it was registered, then try again."
+                                + " If you have already paid the customer, use record_transfer on the payment, or confirm_outflow if"
+                                + " the manual payout is already recorded");
         };
     }
 
@@ -309,24 +315,27 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         Stream.ofNullable(facts.reviewed().reviewReasonOfLastRejection()))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
-                .map(reason -> new Rejected(
-                        Obstacle.MAY_BE_PAID,
-                        "the customer may have this money, or may never have paid it (" + reason.word()
-                                + "): check the payment at the provider; if the refund is owed, two operators end it with"
-                                + " confirm_nothing_moved first"))
+                .map(
+                        reason -> new Rejected(
+                                Obstacle.MAY_BE_PAID,
+                                "the customer may already have been refunded, or may never have paid (" + reason.word()
+                                        + "). Check the payment with the provider."
+                                        + " If the refund is owed, two operators must first close it with confirm_nothing_moved"))
                 .orElse(null);
     }
 
     private static Rejected rejectionForUnconfirmed(Outflow reported) {
         return new Rejected(
                 Obstacle.MAY_BE_PAID,
-                reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
+                reported.describe()
+                        + " was reported for this payment, but is not confirmed yet; wait until it is confirmed or ruled out");
     }
 
     /**
-     * How much a wrong decision could pay twice, hide or leave unpaid, in the payment's minor units; at least 1. That counts against the
-     * limits for acting alone. It is the largest amount that the decision touches, because the operator chooses what to type. For example,
-     * booking a refund of 500.00 as paid with 1.00 risks 500.00. {@link Long#MAX_VALUE} if no limit can cover the decision.
+     * Returns the amount that a wrong decision could pay twice, hide or leave unpaid, in the payment's minor units; at least 1. This amount
+     * determines whether a second approval is needed. It is the largest amount involved, because the operator can enter any amount. For
+     * example, recording a refund of 500.00 as paid with 1.00 puts 500.00 at risk. Returns {@link Long#MAX_VALUE} if the decision always
+     * needs a second approval.
      */
     public long minorAtRisk(Resolution resolution, LoadedDetails loaded) {
         return Math.max(
@@ -362,10 +371,11 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         }
         Long paidRefundId = outflow == null ? null : outflow.paysRefundId();
         long touchedMinor = switch (resolution) {
-            // The bank may yet take all of the payment, whatever the operator calls lost.
+            // The bank may still take the whole payment, whatever amount the operator enters as lost.
             case CLOSE_DISPUTE -> books.captured().minor();
-            // A case's amount may be small beside its money: the provider has paid 500.00 for a refund of 5.00.
-            case ACCEPT_DIFFERENCE -> books.givenBackMinor();
+            // A case's amount can be much smaller than the money involved. For example, the provider paid 500.00 for a
+            // refund of 5.00.
+            case ACCEPT_DIFFERENCE -> books.totalOutflowsMinor();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 paidRefundId == null ? 0 : books.refund(paidRefundId).amountMinor();
             case RECORD_TRANSFER -> 0;
@@ -456,8 +466,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return facts.refund().state() == RefundState.MANUAL_REVIEW;
     }
 
-    private BookingRules bookingRules() {
-        return new BookingRules(facts);
+    private ConfirmSucceededRules bookingRules() {
+        return new ConfirmSucceededRules(facts);
     }
 
     private InFlightSendRules sendRules() {

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param version a digest of these facts, which a proposal must quote so that it is rejected if they have changed
  * @param choices the resolutions that apply, the safest first
  * @param outflows the outflows that pay the refund or, for a payment, all of its outflows; the oldest first
- * @param wrongAmountPayout in an {@code amount_mismatch} review, the {@linkplain BookingRules#provenPayout proven payout} if its amount
- *     or currency is not the requested one; otherwise null. Only this payout can be booked in bulk
+ * @param wrongAmountPayout in an {@code amount_mismatch} review, the {@linkplain ConfirmSucceededRules#provenPayout proven payout} if its
+ *     amount or currency is not the requested one; otherwise null. Only this payout can be booked in bulk
  * @param external the money that may already have paid the refund; empty if this is about a payment
  * @param possibleDuplicate whether the duplicate rule would stop a send of the refund
  * @param shortfallMinor how much of the refund the external money does not cover, and {@code already_paid} therefore leaves unpaid
  * @param canCancel whether a cancel of the refund would succeed now
- * @param otherMoney what else was or may be given back from the refund's payment; {@link OtherMoney#NONE} if this is about a payment
+ * @param otherRefundTotals the totals of the payment's other refunds; {@link OtherRefundTotals#NONE} if this is about a payment
  * @param cases the questions for operators about the refund's money or, for a payment, all of its questions
  * @param proposal the id of the decision that a second operator can approve now; null if there is none
  * @param effect the text that its approver must quote, such as {@code send 15.00 EUR}; null if {@code proposal} is
@@ -35,7 +35,7 @@ public record ReviewState(
         boolean possibleDuplicate,
         long shortfallMinor,
         boolean canCancel,
-        OtherMoney otherMoney,
+        OtherRefundTotals otherRefundTotals,
         boolean disputed,
         List<OpenDispute> openDisputes,
         List<StoredCase> cases,

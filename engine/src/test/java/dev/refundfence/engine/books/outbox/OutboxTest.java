@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which event may be delivered when, and which sender gets it. */
+/** The order in which events are delivered, and which sender gets each event. */
 @Tag("service")
 class OutboxTest {
-    private static final Duration HOLD = Duration.ofSeconds(30);
+    private static final Duration LEASE = Duration.ofSeconds(30);
 
     static StoreFixture store;
 
@@ -51,156 +51,156 @@ class OutboxTest {
     }
 
     @Test
-    void event_waits_for_the_one_before_it_and_for_none_of_another_refund() {
+    void events_are_delivered_in_order_per_refund() {
         long one = store.closedAsSucceeded().jobId();
         long two = store.closedAsFailed().jobId();
-        List<OutgoingEvent> first = outbox.takeDue(StoreFixture.SHOP, 10, HOLD);
+        List<OutgoingEvent> first = outbox.takeDue(StoreFixture.SHOP, 10, LEASE);
         assertThat(names(first)).containsExactly(one + " refund.accepted", two + " refund.accepted");
-        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).isEmpty();
         outbox.markDelivered(first.getLast().id());
-        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 10, HOLD))).containsExactly(two + " refund.failed");
+        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 10, LEASE))).containsExactly(two + " refund.failed");
         outbox.markDelivered(first.getFirst().id());
-        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 10, HOLD))).containsExactly(one + " refund.succeeded");
+        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 10, LEASE))).containsExactly(one + " refund.succeeded");
     }
 
     @Test
-    void event_that_comes_while_the_one_before_it_is_being_delivered_waits_too() {
+    void new_event_waits_for_delivery_in_progress() {
         long job = store.accepted();
-        OutgoingEvent accepted = taken();
+        OutgoingEvent accepted = takeSingleEvent();
         store.cancels.cancel(store.rows.key(job));
-        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).isEmpty();
         outbox.markDelivered(accepted.id());
-        assertThat(taken().type()).isEqualTo("refund.cancelled");
+        assertThat(takeSingleEvent().type()).isEqualTo("refund.cancelled");
     }
 
     @Test
-    void event_that_is_being_postponed_still_becomes_due_when_its_predecessor_ends() {
+    void postponed_event_becomes_due_when_previous_event_is_delivered() {
         store.closedAsSucceeded();
-        OutgoingEvent accepted = taken();
-        everythingIsDue();
+        OutgoingEvent accepted = takeSingleEvent();
+        makeAllEventsDue();
         store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR WHERE tries > 0");
         List<OutgoingEvent> taken = new ArrayList<>();
-        try (Paused<List<OutgoingEvent>> putsOff =
-                Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.takeDue(StoreFixture.SHOP, 10, HOLD))) {
-            CompletableFuture<Void> arrives =
+        try (Paused<List<OutgoingEvent>> postponing =
+                Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.takeDue(StoreFixture.SHOP, 10, LEASE))) {
+            CompletableFuture<Void> delivery =
                     CompletableFuture.runAsync(() -> outbox.markDelivered(accepted.id()), Thread::startVirtualThread);
-            Blocked.untilWaiting(store, arrives);
-            // The paused take reads one more page after its commit, where the event may be due already.
-            taken.addAll(putsOff.goOn());
-            arrives.join();
+            Blocked.untilWaiting(store, delivery);
+            // The paused takeDue reads one more page after its commit, and the event may already be due by then.
+            taken.addAll(postponing.goOn());
+            delivery.join();
         }
-        taken.addAll(outbox.takeDue(StoreFixture.SHOP, 10, HOLD));
+        taken.addAll(outbox.takeDue(StoreFixture.SHOP, 10, LEASE));
         assertThat(taken).extracting(OutgoingEvent::type).containsExactly("refund.succeeded");
     }
 
     @Test
-    void take_reads_pages_until_it_finds_a_deliverable_event() {
+    void blocked_events_do_not_hide_a_deliverable_event() {
         store.closedAsSucceeded();
         store.closedAsSucceeded();
-        outbox.takeDue(StoreFixture.SHOP, 10, HOLD);
+        outbox.takeDue(StoreFixture.SHOP, 10, LEASE);
         long free = store.accepted();
         store.rows.execute(
                 "UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) - INTERVAL 1 HOUR WHERE tries = 0 AND job_id <> "
                         + free);
-        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 1, HOLD))).containsExactly(free + " refund.accepted");
+        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 1, LEASE))).containsExactly(free + " refund.accepted");
     }
 
     @Test
-    void event_of_a_dead_sender_is_due_again_after_the_hold() {
+    void event_is_redelivered_after_sender_lease_expires() {
         store.accepted();
-        OutgoingEvent first = taken();
-        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
-        everythingIsDue();
-        OutgoingEvent second = taken();
+        OutgoingEvent first = takeSingleEvent();
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).isEmpty();
+        makeAllEventsDue();
+        OutgoingEvent second = takeSingleEvent();
         assertThat(second.tries()).isEqualTo(2);
         assertThat(second.id()).isEqualTo(first.id());
         assertThat(second.payload()).isEqualTo(first.payload());
     }
 
     @Test
-    void late_failure_of_a_try_that_another_took_over_changes_nothing() {
+    void failure_reported_by_stale_sender_is_ignored() {
         store.accepted();
-        OutgoingEvent late = taken();
-        everythingIsDue();
-        OutgoingEvent second = taken();
+        OutgoingEvent late = takeSingleEvent();
+        makeAllEventsDue();
+        OutgoingEvent second = takeSingleEvent();
         outbox.retryLater(tryOf(late), "late", Duration.ZERO);
-        outbox.markDead(tryOf(late), "late");
-        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        outbox.markUndeliverable(tryOf(late), "late");
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).isEmpty();
         outbox.markDelivered(late.id());
         outbox.retryLater(tryOf(second), "late", Duration.ZERO);
-        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).isEmpty();
         assertThat(row(late.id()).getDeliveredAt()).isNotNull();
     }
 
     @Test
-    void dead_event_lets_the_later_ones_go_and_comes_first_again_when_it_is_sent_once_more() {
+    void undeliverable_event_unblocks_later_events_and_can_be_retried() {
         store.closedAsSucceeded();
-        OutgoingEvent accepted = taken();
-        outbox.markDead(tryOf(accepted), "HTTP 500");
-        OutgoingEvent succeeded = taken();
+        OutgoingEvent accepted = takeSingleEvent();
+        outbox.markUndeliverable(tryOf(accepted), "HTTP 500");
+        OutgoingEvent succeeded = takeSingleEvent();
         assertThat(succeeded.type()).isEqualTo("refund.succeeded");
-        UndeliveredEvents desk = new UndeliveredEvents(store.transactions);
-        assertThat(desk.dead(null, 10))
+        UndeliveredEvents undelivered = new UndeliveredEvents(store.transactions);
+        assertThat(undelivered.undeliverable(null, 10))
                 .singleElement()
                 .satisfies(dead -> assertThat(dead.lastError()).isEqualTo("HTTP 500"));
-        assertThat(desk.retryDeadEvents(List.of(accepted.id(), succeeded.id()), "ann", "it is back"))
+        assertThat(undelivered.retryUndeliverable(List.of(accepted.id(), succeeded.id()), "ann", "it is back"))
                 .isEqualTo(1);
-        assertThat(desk.retryDeadEvents(List.of(accepted.id()), "ann", "it is back"))
+        assertThat(undelivered.retryUndeliverable(List.of(accepted.id()), "ann", "it is back"))
                 .isZero();
-        everythingIsDue();
-        OutgoingEvent again = taken();
+        makeAllEventsDue();
+        OutgoingEvent again = takeSingleEvent();
         assertThat(again.id()).isEqualTo(accepted.id());
         assertThat(again.tries()).isEqualTo(1);
         assertThat(again.age()).isZero();
     }
 
     @Test
-    void event_is_as_old_as_its_first_try_however_long_it_waited_for_a_receiver() {
+    void event_age_counts_from_first_delivery_try() {
         store.accepted();
         store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 20 DAY");
-        assertThat(taken().age()).isZero();
+        assertThat(takeSingleEvent().age()).isZero();
         store.rows.execute("UPDATE outbox_events SET first_tried_at = first_tried_at - INTERVAL 2 DAY");
-        everythingIsDue();
-        assertThat(taken().age()).isBetween(Duration.ofDays(2), Duration.ofDays(3));
+        makeAllEventsDue();
+        assertThat(takeSingleEvent().age()).isBetween(Duration.ofDays(2), Duration.ofDays(3));
     }
 
     @Test
-    void events_are_pruned_by_age_whether_delivered_or_not() {
+    void old_events_are_deleted_even_if_undelivered() {
         store.closedAsSucceeded();
-        outbox.markDelivered(taken().id());
+        outbox.markDelivered(takeSingleEvent().id());
         store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 20 DAY");
         store.accepted();
         assertThat(outbox.prune(Duration.ofDays(21))).isZero();
         assertThat(outbox.prune(Duration.ofDays(19))).isEqualTo(2);
-        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).hasSize(1);
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).hasSize(1);
     }
 
-    /** {@code dueIn}: of the events that stand before the new one, in seconds. */
+    /** {@code dueIn} is the number of seconds until the 10,000 earlier events are due. */
     @ParameterizedTest
     @ValueSource(ints = {-10, 3_600})
-    void page_is_found_by_index_whether_ten_thousand_others_are_due_or_put_off(int dueIn) {
-        tenThousandWait(dueIn);
+    void taking_events_reads_few_rows_despite_large_backlog(int dueIn) {
+        insertTenThousandEvents(dueIn);
         store.accepted();
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Transactions session = new Transactions(one);
             Rows counters = new Rows(session);
             long before = counters.rowsRead();
-            assertThat(new EventOutbox(session).takeDue(StoreFixture.SHOP, 20, HOLD))
+            assertThat(new EventOutbox(session).takeDue(StoreFixture.SHOP, 20, LEASE))
                     .isNotEmpty();
             assertThat(counters.rowsRead() - before).isLessThan(500);
         }
     }
 
     @Test
-    void a_caller_gets_only_its_own_events() {
+    void caller_gets_only_its_own_events() {
         store.accepted();
 
-        assertThat(outbox.takeDue(new Caller("other"), 10, HOLD)).isEmpty();
-        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isNotEmpty();
+        assertThat(outbox.takeDue(new Caller("other"), 10, LEASE)).isEmpty();
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, LEASE)).isNotEmpty();
     }
 
-    /** Two events a refund, and the second never goes before the first. */
-    private static void tenThousandWait(int dueIn) {
+    /** Inserts two events per refund. The second event must wait for the first. */
+    private static void insertTenThousandEvents(int dueIn) {
         store.rows.execute(
                 "INSERT INTO outbox_events (caller, event_id, job_id, type, payload, created_at, next_try_at)"
                         + " WITH RECURSIVE digit (d) AS (SELECT 0 UNION ALL SELECT d + 1 FROM digit WHERE d < 9)"
@@ -210,13 +210,13 @@ class OutboxTest {
         store.rows.execute("ANALYZE TABLE outbox_events");
     }
 
-    private OutgoingEvent taken() {
-        List<OutgoingEvent> events = outbox.takeDue(StoreFixture.SHOP, 10, HOLD);
+    private OutgoingEvent takeSingleEvent() {
+        List<OutgoingEvent> events = outbox.takeDue(StoreFixture.SHOP, 10, LEASE);
         assertThat(events).hasSize(1);
         return events.getFirst();
     }
 
-    /** Each as {@code 7 refund.accepted}. */
+    /** Formats each event like {@code 7 refund.accepted}. */
     private static List<String> names(List<OutgoingEvent> events) {
         return events.stream()
                 .map(event -> row(event.id()).getJobId() + " " + event.type())
@@ -227,7 +227,7 @@ class OutboxTest {
         return store.transactions.read(sql -> sql.fetchSingle(OUTBOX_EVENTS, OUTBOX_EVENTS.EVENT_ID.eq(eventId)));
     }
 
-    private static void everythingIsDue() {
+    private static void makeAllEventsDue() {
         store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE next_try_at IS NOT NULL");
     }
 

@@ -3,7 +3,7 @@ package dev.refundfence.engine.books.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.rules.PaymentBooks.Booking;
+import dev.refundfence.engine.books.rules.PaymentBooks.RecordedPayout;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Amounts are cents, of a payment of 200.00 EUR. */
+/** Amounts are in cents. The payment is 200.00 EUR. */
 class DuplicateRuleTest {
     private final List<Refund> refunds = new ArrayList<>();
     private final List<Outflow> outflows = new ArrayList<>();
@@ -36,9 +36,9 @@ class DuplicateRuleTest {
             last year's refund     | REFUND   | 10500 |     0 |  1500 | true
             the same, but declared | REFUND   | 10500 | 10500 |  1500 | false
             seen in part           | REFUND   |  4500 |  3000 |  3000 | true
-            seen money came back   | REFUND   |  3000 |  6000 |  3000 | false
+            seen money returned    | REFUND   |  3000 |  6000 |  3000 | false
             """)
-    void unseen_external_money(
+    void unseen_external_money_flags_possible_duplicate(
             String name, OutflowKind kind, long external, long seen, long amount, boolean isDuplicate) {
         addOutflow(kind, external, null, OutflowState.CONFIRMED, Status.SUCCEEDED);
 
@@ -57,7 +57,7 @@ class DuplicateRuleTest {
             100 | 2999 | 3000 | false
             100 | 3000 | 3000 | true
             """)
-    void threshold(int percent, long external, long amount, boolean isDuplicate) {
+    void threshold_percent_decides_what_is_flagged(int percent, long external, long amount, boolean isDuplicate) {
         thresholdPercent = percent;
         if (external > 0) {
             addDashboardRefund(external);
@@ -73,7 +73,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void small_amounts_add_up() {
+    void small_external_amounts_add_up_to_threshold() {
         Refund refund = addOpenRefund(Requester.SHOP, 3_000);
         addDashboardRefund(1_000);
         assertThat(isPossibleDuplicate(refund)).isFalse();
@@ -89,7 +89,8 @@ class DuplicateRuleTest {
             unconfirmed hint | REFUND  | REPORTED  |         | false
             open dispute     | DISPUTE | CONFIRMED | PENDING | false
             """)
-    void only_confirmed_money_counts(String name, OutflowKind kind, OutflowState state, Status proven, boolean counts) {
+    void only_confirmed_money_counts_toward_duplicates(
+            String name, OutflowKind kind, OutflowState state, Status proven, boolean counts) {
         addOutflow(kind, 3_000, null, state, proven);
 
         assertThat(isPossibleDuplicate(addOpenRefund(Requester.SHOP, 3_000))).isEqualTo(counts);
@@ -106,7 +107,7 @@ class DuplicateRuleTest {
             batch 1 | batch 1 |    0
             batch 1 | batch 2 | 3000
             """)
-    void other_requesters_refunds_are_external(String first, String second, long externalMinor) {
+    void refunds_by_other_requesters_count_as_external(String first, String second, long externalMinor) {
         Refund refund = addOpenRefund(requester(second), 3_000);
         Refund open = addOpenRefund(requester(first), 3_000);
         assertThat(unseenMinor(refund)).as("reserved").isEqualTo(externalMinor);
@@ -117,7 +118,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void refund_in_flight_counts_once() {
+    void refund_in_flight_is_not_counted_twice() {
         Refund inFlight = addRefund(requester("desk"), 3_000, 0, RefundState.RUNNING);
         addOutflow(OutflowKind.REFUND, 3_000, inFlight, OutflowState.CONFIRMED, Status.PENDING);
 
@@ -127,7 +128,7 @@ class DuplicateRuleTest {
 
     @ParameterizedTest
     @CsvSource({"FAILED", "CANCELLED", "RETURNED"})
-    void own_refund_counts_if_paid_after_we_reported_it_unpaid(RefundState reported) {
+    void failed_refund_paid_later_flags_retry_as_duplicate(RefundState reported) {
         Refund first = addRefund(Requester.SHOP, 3_000, 0, reported);
         Refund retry = addOpenRefund(Requester.SHOP, 3_000);
         assertThat(isPossibleDuplicate(retry)).isFalse();
@@ -137,8 +138,8 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void own_refund_still_counts_after_operators_correct_it_to_succeeded() {
-        var booking = new Booking("re_1", new Money(3_000, "EUR"));
+    void failed_refund_corrected_to_succeeded_flags_retry_as_duplicate() {
+        var recordedPayout = new RecordedPayout("re_1", new Money(3_000, "EUR"));
         var corrected = new Refund(
                 1,
                 "first",
@@ -151,7 +152,7 @@ class DuplicateRuleTest {
                 null,
                 false,
                 true,
-                booking,
+                recordedPayout,
                 Instant.EPOCH,
                 Instant.EPOCH);
         refunds.add(corrected);
@@ -161,7 +162,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void manual_payout_has_not_seen_the_shops_other_refunds() {
+    void manual_payout_is_flagged_after_equal_shop_refund() {
         addPaidRefund(Requester.SHOP, 3_000, 0);
         Refund stuck = addOpenRefund(Requester.SHOP, 3_000);
 
@@ -180,7 +181,7 @@ class DuplicateRuleTest {
             17000 |    0 | [PAID_TWICE]
             17001 |    0 | [EXCEEDS_CAPTURED]
             """)
-    void dashboard_refund_after_ours(long external, long seen, String cases) {
+    void dashboard_refund_after_our_refund_opens_case(long external, long seen, String cases) {
         addPaidRefund(Requester.SHOP, 3_000, seen);
         addDashboardRefund(external);
 
@@ -188,7 +189,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void payment_has_one_paid_twice_case() {
+    void payment_has_at_most_one_paid_twice_case() {
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addPaidRefund(Requester.SHOP, 2_000, 0);
         addDashboardRefund(3_000);
@@ -198,7 +199,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void money_that_we_sent_opens_no_case() {
+    void refunds_that_we_sent_open_no_case() {
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addPaidRefund(requester("desk"), 3_000, 3_000);
         addOpenRefund(requester("batch 1"), 3_000);
@@ -207,7 +208,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void failed_refund_that_is_paid_after_its_retry_opens_paid_twice() {
+    void failed_refund_paid_after_retry_opens_paid_twice_case() {
         Refund first = addRefund(Requester.SHOP, 3_000, 0, RefundState.FAILED);
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addOutflow(OutflowKind.REFUND, 3_000, first, OutflowState.CONFIRMED, Status.SUCCEEDED);
@@ -215,14 +216,14 @@ class DuplicateRuleTest {
         assertThat(cases()).containsExactly(CaseReason.SUCCEEDED_AFTER_FAILED, CaseReason.PAID_TWICE);
     }
 
-    /** Operators answered "already paid" when 30.00 had left. */
+    /** Operators chose "already paid" when there was 30.00 of external money. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             2999 | [NOT_PAID_AFTER_ALL]
             3000 | []
             4500 | [PAID_TWICE]
             """)
-    void external_money_changes_after_already_paid(long external, String cases) {
+    void case_opens_if_external_refund_changes_after_already_paid_decision(long external, String cases) {
         addRefund(Requester.SHOP, 3_000, 3_000, RefundState.PAID_ANOTHER_WAY);
         addDashboardRefund(external);
 
@@ -283,7 +284,7 @@ class DuplicateRuleTest {
                 null,
                 false,
                 state.isClosed() && !isPaid,
-                isPaid ? new Booking("re_" + id, new Money(amountMinor, "EUR")) : null,
+                isPaid ? new RecordedPayout("re_" + id, new Money(amountMinor, "EUR")) : null,
                 Instant.EPOCH,
                 state.isClosed() ? Instant.EPOCH : null);
         refunds.add(refund);

@@ -39,7 +39,10 @@ class OutflowStatusTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final Instant NEXT_DAY = START.plus(Duration.ofDays(1));
 
-    /** Two denials refute, 30 seconds apart and from 5 seconds after the hint. A doubt may last a day. */
+    /**
+     * A hint is refuted by two contradicting lookups 30 seconds apart, starting 5 seconds after the hint. An unverified hint is overdue
+     * after a day.
+     */
     private static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_RESPONSE),
             new LookupPromise(
@@ -53,28 +56,28 @@ class OutflowStatusTest {
             new Capabilities(false, true, Map.of()));
 
     private static final OutflowStatus PAID = NONE.afterProof(SUCCEEDED, false, true, START);
-    private static final OutflowStatus CAME_BACK = PAID.afterProof(FAILED, false, true, START);
-    private static final OutflowStatus IN_A_FILE = NONE.afterHint(SUCCEEDED, true, true, START);
-    private static final OutflowStatus IN_A_WEBHOOK = NONE.afterHint(SUCCEEDED, false, true, START);
+    private static final OutflowStatus RETURNED = PAID.afterProof(FAILED, false, true, START);
+    private static final OutflowStatus REPORTED_BY_FILE = NONE.afterHint(SUCCEEDED, true, true, START);
+    private static final OutflowStatus REPORTED_BY_WEBHOOK = NONE.afterHint(SUCCEEDED, false, true, START);
 
     @Test
-    void a_second_failure_beats_operators_who_booked_a_refund_that_was_reported_as_executed_again() {
-        OutflowStatus booked = OutflowStatus.NONE
+    void second_failure_overrides_operator_confirmation() {
+        OutflowStatus assigned = OutflowStatus.NONE
                 .afterProof(Status.FAILED, true, false, START)
                 .afterHint(Status.SUCCEEDED, false, false, START)
                 .afterOperatorsAssignToRefund(START);
 
-        assertThat(booked.afterFound(Status.FAILED, false, CONTRACT, NEXT_DAY).state())
+        assertThat(assigned.afterFound(Status.FAILED, false, CONTRACT, NEXT_DAY).state())
                 .isEqualTo(OutflowState.REVERSED);
     }
 
     @Test
-    void no_hint_and_no_silence_stops_an_outflow_from_counting_or_confirms_it() {
-        Set<OutflowStatus> all = reachable();
+    void unverified_report_never_confirms_or_reverses_refund() {
+        Set<OutflowStatus> all = allReachableStatuses();
 
         assertThat(all).extracting(OutflowStatus::state).contains(REPORTED, CONFIRMED, REVERSED);
         for (OutflowStatus before : all) {
-            for (OutflowStatus after : withoutProof(before)) {
+            for (OutflowStatus after : nextStatusesWithoutProof(before)) {
                 assertThat(after.state())
                         .as("%s", before)
                         .isIn(before.state(), before.state() == REVERSED ? REPORTED : before.state());
@@ -84,46 +87,48 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_reported_outflow_is_always_looked_up_and_is_a_case_after_the_time_limit() {
-        assertThat(reachable())
+    void unconfirmed_refund_is_looked_up_until_overdue() {
+        assertThat(allReachableStatuses())
                 .filteredOn(status -> status.state() == REPORTED)
                 .isNotEmpty()
                 .allSatisfy(status -> {
                     assertThat(status.needsLookup()).isTrue();
-                    assertThat(status.afterUnansweredLookup(CONTRACT, NEXT_DAY).isOverdue())
+                    assertThat(status.afterInconclusiveLookup(CONTRACT, NEXT_DAY)
+                                    .isOverdue())
                             .isTrue();
                 });
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SUCCEEDED", "PENDING", "UNKNOWN"})
-    void a_hint_that_money_may_have_left_counts(Status says) {
-        assertThat(NONE.afterHint(says, false, true, START).state()).isEqualTo(REPORTED);
+    void unverified_refund_report_lowers_balance(Status reported) {
+        assertThat(NONE.afterHint(reported, false, true, START).state()).isEqualTo(REPORTED);
     }
 
     @Test
-    void a_hint_that_agrees_with_the_books_needs_no_lookup() {
+    void report_that_matches_our_records_needs_no_lookup() {
         assertThat(PAID.afterHint(SUCCEEDED, false, true, START)).isEqualTo(PAID);
-        assertThat(CAME_BACK.afterHint(FAILED, false, true, START)).isEqualTo(CAME_BACK);
+        assertThat(RETURNED.afterHint(FAILED, false, true, START)).isEqualTo(RETURNED);
     }
 
     @Test
-    void a_hint_that_a_proven_success_is_pending_again_outlasts_an_older_proof_and_becomes_a_case() {
-        OutflowStatus doubted = PAID.afterHint(PENDING, false, true, START);
+    void pending_report_after_success_requires_new_lookup() {
+        OutflowStatus contradicted = PAID.afterHint(PENDING, false, true, START);
 
-        assertThat(doubted.needsLookup()).isTrue();
-        assertThat(doubted.afterFound(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
-        assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
-        assertThat(doubted.afterProof(SUCCEEDED, false, true, START).hasContradictingHint())
+        assertThat(contradicted.needsLookup()).isTrue();
+        assertThat(contradicted.afterFound(PENDING, true, CONTRACT, START).proven())
+                .isEqualTo(PENDING);
+        assertThat(contradicted.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
+        assertThat(contradicted.afterProof(SUCCEEDED, false, true, START).hasContradictingHint())
                 .isTrue();
-        assertThat(doubted.afterUnansweredLookup(CONTRACT, NEXT_DAY).isOverdue())
+        assertThat(contradicted.afterInconclusiveLookup(CONTRACT, NEXT_DAY).isOverdue())
                 .isTrue();
-        assertThat(doubted.afterUnansweredLookup(ProviderContract.NO_GUARANTEES, NEXT_DAY))
+        assertThat(contradicted.afterInconclusiveLookup(ProviderContract.NO_GUARANTEES, NEXT_DAY))
                 .isEqualTo(PAID);
     }
 
     @Test
-    void a_hint_of_a_failure_is_kept_for_a_success_that_arrives_after_it() {
+    void failure_report_is_kept_when_success_arrives_later() {
         OutflowStatus early = NONE.afterHint(FAILED, false, true, START);
         assertThat(early.needsLookup()).isFalse();
 
@@ -134,32 +139,34 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_final_failure_beats_a_success_until_a_later_lookup_shows_that_success() {
-        assertThat(CAME_BACK.state()).isEqualTo(REVERSED);
-        assertThat(CAME_BACK.afterProof(SUCCEEDED, true, true, START)).isEqualTo(CAME_BACK);
+    void final_failure_stands_until_fresh_lookup_shows_success() {
+        assertThat(RETURNED.state()).isEqualTo(REVERSED);
+        assertThat(RETURNED.afterProof(SUCCEEDED, true, true, START)).isEqualTo(RETURNED);
 
-        OutflowStatus doubted = CAME_BACK.afterHint(SUCCEEDED, false, true, START);
-        assertThat(doubted.state()).isEqualTo(REVERSED);
-        assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(4))
+        OutflowStatus contradicted = RETURNED.afterHint(SUCCEEDED, false, true, START);
+        assertThat(contradicted.state()).isEqualTo(REVERSED);
+        assertThat(contradicted
+                        .afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(4))
                         .state())
                 .isEqualTo(REVERSED);
-        assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
+        assertThat(contradicted
+                        .afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
                         .state())
                 .isEqualTo(OutflowState.CONFIRMED);
     }
 
     @Test
-    void where_failed_refunds_are_executed_again_only_a_current_proof_settles_a_contradiction() {
-        assertThat(CAME_BACK.afterProof(SUCCEEDED, false, false, START).state()).isEqualTo(REPORTED);
-        assertThat(CAME_BACK.afterProof(SUCCEEDED, true, false, START)).isEqualTo(PAID);
+    void only_newest_result_resolves_conflict_if_provider_retries_failures() {
+        assertThat(RETURNED.afterProof(SUCCEEDED, false, false, START).state()).isEqualTo(REPORTED);
+        assertThat(RETURNED.afterProof(SUCCEEDED, true, false, START)).isEqualTo(PAID);
 
-        OutflowStatus doubted = PAID.afterProof(FAILED, false, false, START);
-        assertThat(doubted.state()).isEqualTo(CONFIRMED);
-        assertThat(doubted.afterFound(FAILED, false, CONTRACT, START)).isEqualTo(CAME_BACK);
+        OutflowStatus contradicted = PAID.afterProof(FAILED, false, false, START);
+        assertThat(contradicted.state()).isEqualTo(CONFIRMED);
+        assertThat(contradicted.afterFound(FAILED, false, CONTRACT, START)).isEqualTo(RETURNED);
     }
 
     @Test
-    void a_pending_outflow_counts_and_is_polled_and_an_old_proof_does_not_make_it_pending_again() {
+    void pending_refund_is_polled_and_stale_pending_is_ignored() {
         OutflowStatus pending = NONE.afterProof(PENDING, false, true, START);
 
         assertThat(pending.state()).isEqualTo(CONFIRMED);
@@ -169,7 +176,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void only_a_lookup_that_began_after_a_reported_change_answers_it() {
+    void reported_change_is_resolved_only_by_later_lookup() {
         OutflowStatus changed = PAID.afterHint(UNKNOWN, false, true, START);
 
         assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookup())
@@ -181,8 +188,8 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @CsvSource({"5, 35, REVERSED", "4, 35, REPORTED", "5, 34, REPORTED"})
-    void denials_refute_a_file_as_the_contract_counts_them(int first, int second, OutflowState state) {
-        OutflowStatus after = IN_A_FILE
+    void repeated_not_found_refutes_settlement_line(int first, int second, OutflowState state) {
+        OutflowStatus after = REPORTED_BY_FILE
                 .afterNotFound(true, CONTRACT, START.plusSeconds(first))
                 .afterNotFound(true, CONTRACT, START.plusSeconds(second));
 
@@ -190,19 +197,20 @@ class OutflowStatusTest {
     }
 
     @Test
-    void denials_do_not_refute_the_providers_own_word() {
-        OutflowStatus denied = IN_A_WEBHOOK
+    void not_found_never_refutes_provider_webhook() {
+        OutflowStatus notFound = REPORTED_BY_WEBHOOK
                 .afterNotFound(false, CONTRACT, START.plusSeconds(5))
                 .afterNotFound(false, CONTRACT, NEXT_DAY.minusSeconds(1));
 
-        assertThat(denied).isEqualTo(IN_A_WEBHOOK);
-        assertThat(denied.afterNotFound(false, CONTRACT, NEXT_DAY).isOverdue()).isTrue();
+        assertThat(notFound).isEqualTo(REPORTED_BY_WEBHOOK);
+        assertThat(notFound.afterNotFound(false, CONTRACT, NEXT_DAY).isOverdue())
+                .isTrue();
     }
 
     @Test
-    void lookups_that_show_the_success_refute_a_files_return_and_leave_the_providers_to_people() {
-        OutflowStatus byFile = shownTwice(PAID.afterHint(FAILED, true, true, START));
-        OutflowStatus byProvider = shownTwice(PAID.afterHint(FAILED, false, true, START));
+    void successful_lookups_refute_failure_from_file_but_not_from_webhook() {
+        OutflowStatus byFile = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, true, true, START));
+        OutflowStatus byProvider = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, false, true, START));
 
         assertThat(byFile).isEqualTo(PAID);
         assertThat(byProvider.state()).isEqualTo(CONFIRMED);
@@ -210,7 +218,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_dismissal_stands_until_the_provider_says_something_new() {
+    void operator_dismissal_stands_until_provider_reports_success() {
         OutflowStatus dismissed = NONE.afterProof(PENDING, false, true, START).afterOperatorDecision(REVERSED);
 
         assertThat(dismissed.afterHint(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
@@ -221,7 +229,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void an_entry_that_is_no_refund_stops_counting_unless_operators_have_confirmed_it() {
+    void non_refund_entry_is_discarded_unless_confirmed() {
         OutflowStatus revived = NONE.afterOperatorDecision(REVERSED).afterHint(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
@@ -237,26 +245,27 @@ class OutflowStatusTest {
     }
 
     @Test
-    void an_id_that_operators_have_booked_is_a_case_if_the_provider_denies_it_but_not_if_it_is_silent() {
-        OutflowStatus booked = NONE.afterOperatorsAssignToRefund(START);
-        OutflowStatus denied = booked.afterNotFound(true, CONTRACT, START.plusSeconds(5))
+    void operator_entered_refund_id_needs_review_only_if_not_found() {
+        OutflowStatus assigned = NONE.afterOperatorsAssignToRefund(START);
+        OutflowStatus notFound = assigned.afterNotFound(true, CONTRACT, START.plusSeconds(5))
                 .afterNotFound(true, CONTRACT, START.plusSeconds(35));
 
-        assertThat(denied.state()).isEqualTo(CONFIRMED);
-        assertThat(denied.isOverdue()).isTrue();
-        assertThat(booked.afterUnansweredLookup(CONTRACT, NEXT_DAY)).isEqualTo(NONE.afterOperatorDecision(CONFIRMED));
+        assertThat(notFound.state()).isEqualTo(CONFIRMED);
+        assertThat(notFound.isOverdue()).isTrue();
+        assertThat(assigned.afterInconclusiveLookup(CONTRACT, NEXT_DAY))
+                .isEqualTo(NONE.afterOperatorDecision(CONFIRMED));
         assertThat(PAID.afterOperatorsAssignToRefund(START)).isEqualTo(PAID.afterOperatorDecision(CONFIRMED));
     }
 
     @ParameterizedTest
     @CsvSource({"0, 5", "600, 600", "86400, 3600"})
-    void the_pause_is_the_age_of_the_doubt_within_the_polling_intervals(int age, int seconds) {
-        assertThat(IN_A_WEBHOOK.nextLookupDelay(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
+    void lookup_delay_grows_with_age_of_report(int age, int seconds) {
+        assertThat(REPORTED_BY_WEBHOOK.nextLookupDelay(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
                 .isEqualTo(Duration.ofSeconds(seconds));
     }
 
     @Test
-    void a_lookup_that_agrees_with_a_confirmation_against_a_failure_ends_its_check_at_once() {
+    void successful_lookup_verifies_operator_confirmation_immediately() {
         OutflowStatus checked = confirmedAgainstFailure().afterFound(SUCCEEDED, true, CONTRACT, START);
 
         assertThat(checked.proven()).isEqualTo(SUCCEEDED);
@@ -264,7 +273,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_failure_after_such_a_confirmation_asks_operators_only_once_it_cannot_be_old_data() {
+    void failure_after_operator_confirmation_needs_review_unless_stale() {
         OutflowStatus confirmed = confirmedAgainstFailure();
 
         assertThat(confirmed.afterFound(FAILED, true, CONTRACT, START)).isEqualTo(confirmed);
@@ -273,9 +282,9 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_failure_is_news_after_operators_have_answered_a_check_that_the_provider_never_did() {
+    void new_failure_reverses_refund_that_operators_confirmed_twice() {
         OutflowStatus confirmedAgain = confirmedAgainstFailure()
-                .afterUnansweredLookup(CONTRACT, NEXT_DAY)
+                .afterInconclusiveLookup(CONTRACT, NEXT_DAY)
                 .afterOperatorsConfirmRefund(CONTRACT, NEXT_DAY);
 
         assertThat(confirmedAgain.openHint()).isNull();
@@ -284,7 +293,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void a_confirmation_against_a_failure_stands_at_once_where_no_lookup_could_check_it() {
+    void operator_confirmation_stands_if_provider_has_no_lookup() {
         OutflowStatus confirmed = NONE.afterProof(FAILED, true, true, START)
                 .afterOperatorsConfirmRefund(CONTRACT.with(LookupPromise.NONE), START);
 
@@ -296,19 +305,19 @@ class OutflowStatusTest {
         return NONE.afterProof(FAILED, true, true, START).afterOperatorsConfirmRefund(CONTRACT, START);
     }
 
-    private static OutflowStatus shownTwice(OutflowStatus status) {
+    private static OutflowStatus afterTwoSuccessfulLookups(OutflowStatus status) {
         return status.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
                 .afterFound(SUCCEEDED, true, CONTRACT, NEXT_DAY);
     }
 
-    /** Every status that hints, proofs, silence and operators can lead to, at a provider whose failures are final. */
-    private static Set<OutflowStatus> reachable() {
+    /** Every status that hints, proofs, failed lookups and operators can lead to, at a provider whose failures are final. */
+    private static Set<OutflowStatus> allReachableStatuses() {
         Set<OutflowStatus> seen = new HashSet<>();
         Queue<OutflowStatus> open = new ArrayDeque<>(List.of(NONE));
         while (!open.isEmpty()) {
             OutflowStatus status = open.remove();
             if (seen.add(status)) {
-                open.addAll(withoutProof(status));
+                open.addAll(nextStatusesWithoutProof(status));
                 open.addAll(List.of(
                         status.afterOperatorDecision(CONFIRMED),
                         status.afterOperatorDecision(REVERSED),
@@ -323,13 +332,13 @@ class OutflowStatusTest {
         return seen;
     }
 
-    private static List<OutflowStatus> withoutProof(OutflowStatus status) {
+    private static List<OutflowStatus> nextStatusesWithoutProof(OutflowStatus status) {
         List<OutflowStatus> next = new ArrayList<>();
-        next.add(status.afterUnansweredLookup(CONTRACT, NEXT_DAY));
+        next.add(status.afterInconclusiveLookup(CONTRACT, NEXT_DAY));
         next.add(status.afterNotFound(false, CONTRACT, NEXT_DAY));
-        for (Status says : Status.values()) {
-            next.add(status.afterHint(says, true, true, START));
-            next.add(status.afterHint(says, false, true, START));
+        for (Status reported : Status.values()) {
+            next.add(status.afterHint(reported, true, true, START));
+            next.add(status.afterHint(reported, false, true, START));
         }
         return next;
     }

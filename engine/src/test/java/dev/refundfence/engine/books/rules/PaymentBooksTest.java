@@ -42,19 +42,20 @@ class PaymentBooksTest {
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
 
-        assertThat(books.balance().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
+        assertThat(books.balance().external()).isEqualTo(1_000 * Money.MAX_MINOR);
     }
 
     @Test
-    void a_mere_hint_about_our_own_send_leaves_the_payment_plain_unless_the_refund_is_booked() {
+    void unverified_report_keeps_fast_path_only_while_refund_is_open() {
         Money amount = new Money(3_000, "EUR");
 
         assertThat(isPlainAfterHint(amount, RefundState.RUNNING, null)).isTrue();
-        assertThat(isPlainAfterHint(amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount)))
+        assertThat(isPlainAfterHint(amount, RefundState.SUCCEEDED, new PaymentBooks.RecordedPayout("re-1", amount)))
                 .isFalse();
     }
 
-    private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
+    private static boolean isPlainAfterHint(
+            Money amount, RefundState state, PaymentBooks.RecordedPayout recordedPayout) {
         Instant now = Instant.EPOCH;
         var refund = new PaymentBooks.Refund(
                 7,
@@ -68,7 +69,7 @@ class PaymentBooksTest {
                 null,
                 false,
                 false,
-                booking,
+                recordedPayout,
                 now,
                 null);
         OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);

@@ -18,7 +18,7 @@ class SlowdownTest {
 
     @ParameterizedTest
     @CsvSource({"12, 2", "25, 2", "50, 2", "50, 10", "100, 5", "100, 30"})
-    void with_most_of_the_limit_taken_few_requests_are_rejected_and_most_of_the_rest_is_used(double limit, int left) {
+    void adapts_to_remaining_share_of_provider_limit(double limit, int left) {
         var backlog = new Backlog(limit, new PerSecondLimiter(left));
         backlog.sendFor(10);
 
@@ -29,7 +29,7 @@ class SlowdownTest {
     }
 
     @Test
-    void a_few_rejections_that_do_not_depend_on_our_rate_hardly_slow_us_down() {
+    void occasional_unrelated_429s_barely_lower_rate() {
         int[] requests = {0};
 
         Counts counts = new Backlog(25, at -> ++requests[0] % 33 != 0).sendFor(600);
@@ -38,7 +38,7 @@ class SlowdownTest {
     }
 
     @Test
-    void the_rate_is_back_at_the_limit_within_four_minutes_however_many_requests_were_rejected() {
+    void rate_recovers_within_four_minutes() {
         Instant until = START.plus(Slowdown.NONE.afterRejections(100_000, 25).left());
 
         assertThat(Slowdown.restore(until, START).rate(25)).isCloseTo(0.25, within(1e-6));
@@ -47,12 +47,12 @@ class SlowdownTest {
     }
 
     @Test
-    void a_clock_that_was_set_back_does_not_stop_all_calls() {
+    void clock_moving_backward_does_not_stop_calls() {
         assertThat(new Slowdown(Duration.ofDays(1)).rate(25)).isEqualTo(0.25);
     }
 
     @Test
-    void a_very_low_limit_is_neither_lowered_nor_raised() {
+    void very_low_limit_stays_unchanged() {
         assertThat(Slowdown.NONE.afterRejections(3, 0.2).rate(0.2)).isEqualTo(0.2);
     }
 

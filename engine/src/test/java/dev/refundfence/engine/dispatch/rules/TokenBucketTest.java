@@ -11,7 +11,7 @@ class TokenBucketTest {
     private static final Instant NOW = Instant.parse("2026-12-31T09:00:00Z");
 
     @Test
-    void a_debt_is_paid_off_at_the_limit() {
+    void overdrawn_permits_refill_at_rate_limit() {
         TokenBucket inDebt = TokenBucket.restore(25, NOW.minusMillis(200), NOW).minus(7);
 
         assertThat(inDebt.allowsAnotherCall()).isFalse();
@@ -19,7 +19,7 @@ class TokenBucketTest {
     }
 
     @Test
-    void neither_an_idle_day_nor_returned_permits_allow_more_than_a_short_burst() {
+    void unused_permits_allow_only_short_burst() {
         TokenBucket idle = TokenBucket.restore(25, NOW.minus(Duration.ofDays(1)), NOW);
 
         assertThat(idle.permits()).isEqualTo(7.5);
@@ -27,7 +27,7 @@ class TokenBucketTest {
     }
 
     @Test
-    void a_debt_from_a_very_low_limit_does_not_outlast_raising_the_limit() {
+    void raising_low_limit_shortens_wait_for_permits() {
         Instant paidUntil = TokenBucket.restore(0.001, NOW, NOW).minus(2).permitsUsedUntil(NOW);
 
         assertThat(TokenBucket.restore(25, paidUntil, NOW).permitsUsedUntil(NOW))

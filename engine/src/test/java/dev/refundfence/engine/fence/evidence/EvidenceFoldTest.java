@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Evidence is ranked by what it proves, in whatever order it came. */
+/** Evidence is ranked by what it proves, whatever order it arrives in. */
 class EvidenceFoldTest {
 
     private static final ProviderOutcome DONE = new Succeeded("re_1");
@@ -30,7 +30,7 @@ class EvidenceFoldTest {
     private static final ProviderOutcome FAILED_OTHER = new Failed("re_0", "closed");
     private static final ProviderOutcome PENDING = new Pending("re_1", "processing");
     private static final ProviderOutcome PENDING_OTHER = new Pending("re_2", "processing");
-    private static final ProviderOutcome PENDING_NAMELESS = new Pending(null, "received");
+    private static final ProviderOutcome PENDING_WITHOUT_ID = new Pending(null, "received");
     private static final ProviderOutcome DECLINED = new Declined("no");
     private static final ProviderOutcome MISMATCH = new Mismatch("amount");
     private static final ProviderOutcome AMBIGUOUS = new Ambiguous(List.of("re_1", "re_9"));
@@ -45,7 +45,7 @@ class EvidenceFoldTest {
             FAILED_OTHER,
             PENDING,
             PENDING_OTHER,
-            PENDING_NAMELESS,
+            PENDING_WITHOUT_ID,
             DECLINED,
             MISMATCH,
             AMBIGUOUS,
@@ -60,7 +60,7 @@ class EvidenceFoldTest {
         return Stream.of(
                 new Row(List.of(), NOT_FOUND, NOT_FOUND),
                 new Row(List.of(), NOT_SENT, NOT_SENT),
-                // A proof outranks whatever came later.
+                // A proven success outranks these later outcomes.
                 new Row(List.of(DONE), NOT_FOUND, DONE),
                 new Row(List.of(DONE), UNKNOWN, DONE),
                 new Row(List.of(DONE), PENDING, DONE),
@@ -68,7 +68,7 @@ class EvidenceFoldTest {
                 new Row(List.of(DONE), MISMATCH, DONE),
                 new Row(List.of(DONE), AMBIGUOUS, DONE),
                 new Row(List.of(DONE), FAILED_OTHER, DONE),
-                // Contradictions about money go to review.
+                // Contradictions about money need review.
                 new Row(List.of(DONE), FAILED, new Ambiguous(List.of("re_1"))),
                 new Row(List.of(FAILED), DONE, new Ambiguous(List.of("re_1"))),
                 new Row(List.of(DONE), DONE_TWICE, new Ambiguous(List.of("re_1", "re_2"))),
@@ -79,17 +79,17 @@ class EvidenceFoldTest {
                 new Row(List.of(AMBIGUOUS), FAILED, FAILED),
                 new Row(List.of(AMBIGUOUS), NOT_FOUND, NOT_FOUND),
                 new Row(List.of(FAILED), AMBIGUOUS, AMBIGUOUS),
-                // The end of a refund outranks its being under way, but not that of another one.
+                // A failure outranks a pending status of the same refund, but not of another refund.
                 new Row(List.of(PENDING), FAILED, FAILED),
                 new Row(List.of(FAILED), PENDING, FAILED),
-                new Row(List.of(PENDING_NAMELESS), FAILED, FAILED),
+                new Row(List.of(PENDING_WITHOUT_ID), FAILED, FAILED),
                 new Row(List.of(FAILED_OTHER), PENDING, PENDING),
-                // What is under way outranks what one request or lookup says.
+                // What we know about the refund outranks the result of a single send or lookup.
                 new Row(List.of(PENDING), NOT_FOUND, PENDING),
                 new Row(List.of(PENDING), UNKNOWN, PENDING),
                 new Row(List.of(PENDING), DECLINED, PENDING),
-                new Row(List.of(PENDING_NAMELESS), PENDING, PENDING),
-                new Row(List.of(PENDING_NAMELESS), NOT_FOUND, PENDING_NAMELESS),
+                new Row(List.of(PENDING_WITHOUT_ID), PENDING, PENDING),
+                new Row(List.of(PENDING_WITHOUT_ID), NOT_FOUND, PENDING_WITHOUT_ID),
                 new Row(List.of(FAILED), NOT_FOUND, FAILED),
                 new Row(List.of(FAILED), DECLINED, FAILED),
                 new Row(List.of(DECLINED), NOT_FOUND, DECLINED),
@@ -98,12 +98,12 @@ class EvidenceFoldTest {
 
     @ParameterizedTest
     @MethodSource("ranks")
-    void evidence_is_ranked_by_what_it_proves(Row row) {
+    void strongest_evidence_decides_the_outcome(Row row) {
         assertThat(fold(verified(row.proven()), row.current())).isEqualTo(row.expected());
     }
 
     @Test
-    void the_order_of_storing_means_nothing() {
+    void order_of_observations_does_not_matter() {
         for (List<ProviderOutcome> three : choices(3)) {
             for (ProviderOutcome current : ALL) {
                 ProviderOutcome expected = fold(verified(three), current);
@@ -115,7 +115,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void the_order_of_hints_and_proofs_means_nothing() {
+    void order_of_hints_and_proofs_does_not_matter() {
         for (List<ProviderOutcome> pair : choices(2)) {
             List<Observation> mixed = List.of(observation(pair.getFirst(), true), observation(pair.getLast(), false));
             for (ProviderOutcome current : ALL) {
@@ -125,7 +125,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void a_repeated_observation_changes_nothing() {
+    void repeated_observation_changes_nothing() {
         for (List<ProviderOutcome> two : choices(2)) {
             List<ProviderOutcome> twice = new ArrayList<>(two);
             twice.addAll(two);
@@ -136,26 +136,26 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void a_hint_is_never_a_proof() {
+    void unconfirmed_report_never_decides_the_outcome() {
         for (ProviderOutcome hint : ALL) {
             for (ProviderOutcome current : ALL) {
                 ProviderOutcome folded = fold(List.of(observation(hint, false)), current);
-                assertThat(folded).isIn(fold(List.of(), current), doubt(current));
+                assertThat(folded).isIn(fold(List.of(), current), unknownDespite(current));
             }
         }
     }
 
-    private static ProviderOutcome doubt(ProviderOutcome told) {
-        return new Unknown("unconfirmed_hint_against_" + told.word());
+    private static ProviderOutcome unknownDespite(ProviderOutcome outcome) {
+        return new Unknown("unconfirmed_hint_against_" + outcome.word());
     }
 
     static Stream<Row> hints() {
         return Stream.of(
-                new Row(List.of(DONE), DECLINED, doubt(DECLINED)),
-                new Row(List.of(DONE), NOT_FOUND, doubt(NOT_FOUND)),
-                new Row(List.of(DONE), NOT_SENT, doubt(NOT_SENT)),
-                new Row(List.of(PENDING), NOT_FOUND, doubt(NOT_FOUND)),
-                new Row(List.of(MISMATCH), NOT_FOUND, doubt(NOT_FOUND)),
+                new Row(List.of(DONE), DECLINED, unknownDespite(DECLINED)),
+                new Row(List.of(DONE), NOT_FOUND, unknownDespite(NOT_FOUND)),
+                new Row(List.of(DONE), NOT_SENT, unknownDespite(NOT_SENT)),
+                new Row(List.of(PENDING), NOT_FOUND, unknownDespite(NOT_FOUND)),
+                new Row(List.of(MISMATCH), NOT_FOUND, unknownDespite(NOT_FOUND)),
                 new Row(List.of(DONE), UNKNOWN, UNKNOWN),
                 new Row(List.of(DONE), PENDING, PENDING),
                 new Row(List.of(DONE), FAILED, FAILED),
@@ -166,7 +166,7 @@ class EvidenceFoldTest {
 
     @ParameterizedTest
     @MethodSource("hints")
-    void a_hint_of_money_that_moves_asks_for_a_lookup(Row row) {
+    void unconfirmed_report_of_payout_requires_a_lookup(Row row) {
         Observation hint = observation(row.proven().getFirst(), false);
 
         assertThat(fold(List.of(hint), row.current())).isEqualTo(row.expected());
@@ -180,7 +180,7 @@ class EvidenceFoldTest {
         return new Observation(1, ReportSource.EVENT, null, outcome, outcome.namedRefundId(), isProof);
     }
 
-    /** Every way to choose so many outcomes, each at most once. */
+    /** Every combination of {@code size} different outcomes. */
     private static List<List<ProviderOutcome>> choices(int size) {
         return choices(size, ALL);
     }
@@ -214,7 +214,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void a_temporary_rejection_does_not_end_a_later_send_that_did_not_leave() {
+    void old_temporary_decline_does_not_block_a_retry() {
         Declined noMoney = new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
         assertThat(fold(
                         List.of(new Observation(1, ReportSource.SEND, 1L, noMoney, noMoney.namedRefundId(), true)),
@@ -223,7 +223,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void a_final_failure_beats_the_success_of_its_refund_in_any_order_but_not_that_of_another() {
+    void final_failure_overrides_only_same_refunds_success() {
         var paid = new ProviderOutcome.Succeeded("re_1");
         var back = new ProviderOutcome.Failed("re_1", "refund_failed");
         var other = new ProviderOutcome.Succeeded("re_2");

@@ -41,20 +41,20 @@ class OutcomeColumnsTest {
 
     @ParameterizedTest
     @MethodSource("outcomes")
-    void outcome_comes_back_from_its_columns(ProviderOutcome outcome) {
-        assertThat(back(outcome)).isEqualTo(outcome);
+    void outcome_survives_round_trip_through_columns(ProviderOutcome outcome) {
+        assertThat(roundTrip(outcome)).isEqualTo(outcome);
         assertThat(OutcomeKind.of(outcome).word()).isEqualTo(outcome.word());
     }
 
     @Test
-    void long_details_are_cut_and_candidates_are_dropped_whole() {
-        assertThat(back(new Unknown("x".repeat(600)))).isEqualTo(new Unknown("x".repeat(500)));
+    void truncation_shortens_details_but_keeps_ids_whole() {
+        assertThat(roundTrip(new Unknown("x".repeat(600)))).isEqualTo(new Unknown("x".repeat(500)));
         String id = "y".repeat(300);
-        assertThat(back(new Ambiguous(List.of(id, "z".repeat(300))))).isEqualTo(new Ambiguous(List.of(id)));
+        assertThat(roundTrip(new Ambiguous(List.of(id, "z".repeat(300))))).isEqualTo(new Ambiguous(List.of(id)));
     }
 
     @Test
-    void half_of_a_surrogate_pair_is_never_stored() {
+    void truncation_never_splits_a_surrogate_pair() {
         assertThat(Truncate.text("ab\uD83D\uDE00", 3)).isEqualTo("ab");
         assertThat(Truncate.text("ab\uD83D\uDE00", 4)).isEqualTo("ab\uD83D\uDE00");
         assertThat(Truncate.textOrNull(null, 3)).isNull();
@@ -68,7 +68,7 @@ class OutcomeColumnsTest {
                 .hasMessageContaining("provider_refund_id");
     }
 
-    private static ProviderOutcome back(ProviderOutcome outcome) {
+    private static ProviderOutcome roundTrip(ProviderOutcome outcome) {
         return OutcomeColumns.toOutcome(
                 OutcomeKind.of(outcome), outcome.namedRefundId(), OutcomeColumns.detail(outcome), null, false);
     }

@@ -20,7 +20,7 @@ record CallHistory(List<Call> calls) {
 
     static final Instant START = Instant.parse("2026-11-30T12:00:00Z");
 
-    /** The call began, but no result was stored. */
+    /** The call started, but no result was stored. */
     private static final @Nullable String NO_RESULT = null;
 
     static CallHistory begin() {
@@ -31,17 +31,17 @@ record CallHistory(List<Call> calls) {
         return START.plus(Math.round(seconds * 1_000_000), ChronoUnit.MICROS);
     }
 
-    /** A send that was begun. */
+    /** Adds a send that has started. */
     CallHistory send(double seconds, @Nullable String outcome) {
         return and(SEND, at(seconds), at(seconds), outcome);
     }
 
-    /** A lookup that was begun. */
+    /** Adds a lookup that has started. */
     CallHistory lookUp(double seconds, @Nullable String outcome) {
         return and(RECONCILE, at(seconds), at(seconds), outcome);
     }
 
-    /** A claim whose call did not begin: paused, disputed, or the worker died first. */
+    /** Adds a claim whose call never started, for example because of a pause, a dispute or a crash. */
     CallHistory claimOnly(NextAction kind, double seconds) {
         return and(kind, at(seconds), null, null);
     }
@@ -63,13 +63,13 @@ record CallHistory(List<Call> calls) {
                 case "claim-send" -> history.claimOnly(SEND, seconds);
                 case "claim-lookup" -> history.claimOnly(RECONCILE, seconds);
 
-                default -> throw new IllegalArgumentException("no such step: " + step);
+                default -> throw new IllegalArgumentException("unknown step: " + step);
             };
         }
         return history;
     }
 
-    /** A claim whose call was stopped. */
+    /** Adds a claim whose call was stopped. */
     private CallHistory stopped(NextAction kind, double seconds, StopReason reason) {
         List<Call> longer = new ArrayList<>(calls);
         longer.add(new Call(new Attempt(calls.size() + 1L), kind, at(seconds), null, null, reason));
@@ -96,7 +96,7 @@ record CallHistory(List<Call> calls) {
         return facts(null);
     }
 
-    /** {@code pauseChangedAt}: when a pause was over, for example. */
+    /** {@code pauseChangedAt} is when sends were last paused or resumed. */
     RefundFacts facts(@Nullable Instant pauseChangedAt) {
         Instant firstSentAt = calls.stream()
                 .filter(call -> call.kind() == SEND && call.calledAt() != null)

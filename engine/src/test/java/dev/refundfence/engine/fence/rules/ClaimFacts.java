@@ -3,11 +3,11 @@ package dev.refundfence.engine.fence.rules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds what the store would read, for tests of the pure rules. */
+/** Builds the facts that the engine would read from the database, for tests of the pure rules. */
 public final class ClaimFacts {
     private ClaimFacts() {}
 
-    /** The wait that the store has kept before the last of these claims. */
+    /** The wait that would be stored with the refund before the last of these claims. */
     public static @Nullable Wait waitBefore(List<RefundFacts.Call> calls) {
         Wait wait = null;
         boolean hasOpenSend = false;

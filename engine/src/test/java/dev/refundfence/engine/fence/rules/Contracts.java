@@ -31,16 +31,16 @@ public final class Contracts {
 
     static final Capabilities TERMS = new Capabilities(false, true, Map.of());
 
-    /** Accepted requests are replayed for a day; two not-founds five minutes apart confirm absence. */
+    /** Replays accepted requests for a day. Two lookups that find nothing, five minutes apart, confirm that a refund does not exist. */
     static final ProviderContract USUAL = resending(Resend.REPLAYS_ACCEPTED);
 
-    /** Needs three not-founds over the same span. */
+    /** Like {@link #USUAL}, but three lookups must find nothing. */
     static final ProviderContract THRICE =
             USUAL.with(new LookupPromise(LOOKUP.ways(), VISIBILITY, 3, SPAN, LOOKUP.maxRequests()));
 
     static final ProviderContract WITHOUT_LOOKUP = USUAL.with(LookupPromise.NONE);
 
-    /** Lookup by the provider's id only, which is unknown after a lost response. */
+    /** Finds a refund only by its provider refund ID, which we do not know after a lost response. */
     static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(LookupWay.PROVIDER_ID));
 
     private Contracts() {}

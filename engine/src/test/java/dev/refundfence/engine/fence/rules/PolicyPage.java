@@ -3,7 +3,7 @@ package dev.refundfence.engine.fence.rules;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code docs/reference/refund-policy.md}: the rows of {@link PolicyRow} and the names of their tests. */
+/** Generates {@code docs/reference/refund-policy.md} from the rows of {@link PolicyRow}. */
 final class PolicyPage {
 
     static final String REWRITE = "./refunds test -pl engine -am -Dtest=PolicyPageTest -Drefunds.rewrite-docs=true";
@@ -12,30 +12,37 @@ final class PolicyPage {
 
     static String text() {
         return """
-                # Refund policy: from outcome to decision
+                # Refund policy: what happens after a provider call
 
-                Generated from `PolicyRow`, the table that tests `RefundPolicy`; a test fails if it differs. To regenerate it:
+                After each call to the provider, `RefundPolicy` decides the refund's next step. The table lists every rule.
+                The *outcome* combines everything that the provider has reported about the refund, not just its last response.
+                A *send* asks the provider to pay the refund, and a *lookup* asks for the refund's status.
+
+                | decision | meaning |
+                |---|---|
+                | `complete` | The refund is recorded as paid. |
+                | `fail` | Nothing was paid, and the amount is refundable again. |
+                | `paid another way` | A chargeback has already paid the customer. |
+                | `reschedule` | Another call follows later: a `send`, a lookup (`reconcile`), or the same call again. |
+                | `review` | An operator must decide. The review reason follows the word. |
+
+                The outcome NotSent means that the call never reached the provider, or that the provider did not process it.
+                A resend is *safe* while the provider guarantees to remember the refund's idempotency key.
+                Time limits such as `unknown-for` come from the [provider's contract](provider-contracts.md).
+                Backoff starts at one second and doubles up to five minutes.
+
+                This page is generated from the test cases in `PolicyRow`. To regenerate it, run:
 
                     %s
 
-                After each call, `RefundPolicy` decides what happens to an open refund. A closed one is never claimed; see [outflows](../explanation/outflows.md).
-
-                - The **outcome** is the combined result of all evidence, not only of the last response.
-                - An **open send** is one that may have reached the provider. `reconcile` is the name of the lookup step.
-                - If no send is open, no commit may be lost and no report names the refund, a lookup without an answer counts as NotFound.
-                - Time limits and delays come from the provider's [contract](provider-contracts.md). An unknown outcome is looked up until
-                  `unknown-for` has passed since the first send, and then goes to review.
-                - **Backoff** starts at one second and doubles up to five minutes.
-
-                | outcome | when | decision | tested by |
-                |---|---|---|---|
+                | outcome | situation | decision |
+                |---|---|---|
                 %s
                 """.formatted(
                 REWRITE, Stream.of(PolicyRow.values()).map(PolicyPage::line).collect(Collectors.joining("\n")));
     }
 
     private static String line(PolicyRow row) {
-        String tests = row.examples().stream().map(PolicyRow.Example::name).collect(Collectors.joining("; "));
-        return "| " + row.outcome + " | " + row.condition + " | `" + row.decision + "` | " + tests + " |";
+        return "| " + row.outcome + " | " + row.condition + " | `" + row.decision + "` |";
     }
 }

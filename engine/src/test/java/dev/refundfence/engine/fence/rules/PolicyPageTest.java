@@ -13,13 +13,13 @@ class PolicyPageTest {
     private static final Path PAGE = Folders.home().resolve("docs/reference/refund-policy.md");
 
     @Test
-    void the_checked_in_page_is_what_the_rows_say() throws IOException {
+    void policy_page_is_up_to_date() throws IOException {
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             Files.writeString(PAGE, PolicyPage.text());
         }
 
         assertThat(Files.readString(PAGE))
-                .as("docs/reference/refund-policy.md is not what PolicyRow says; write it anew: %s", PolicyPage.REWRITE)
+                .as("docs/reference/refund-policy.md is out of date; regenerate it: %s", PolicyPage.REWRITE)
                 .isEqualTo(PolicyPage.text());
     }
 }

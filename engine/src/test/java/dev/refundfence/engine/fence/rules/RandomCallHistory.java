@@ -44,7 +44,7 @@ final class RandomCallHistory {
             new Mismatch("amount"),
             new Unknown("timeout"));
 
-    // Round values, so that histories hit boundaries to the microsecond.
+    // Round values, so that histories hit the exact boundaries of time limits.
     private static final List<Duration> TIMES = List.of(
             Duration.ZERO, Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofHours(1), Duration.ofDays(1));
 
@@ -61,7 +61,7 @@ final class RandomCallHistory {
         this.random = random;
     }
 
-    /** One to nine claims. The last has {@code outcome}, or no outcome. */
+    /** Returns a history of one to nine claims. The last claim has {@code outcome}, or no outcome. */
     CallHistory history(ProviderOutcome outcome) {
         CallHistory history = CallHistory.begin();
         double now = 0;

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Invariants of every decision, checked on random histories. The seed is printed; {@code -Drefunds.seed=N} replays it. The
- * conditions are restated here on the raw rows, so that a bug in {@link RefundFacts} cannot hide itself.
+ * Checks the invariants of every decision on random histories. The seed is printed, and {@code -Drefunds.seed=N} replays it. The conditions
+ * are deliberately restated here on the raw calls, so that a bug in {@link RefundFacts} cannot affect the check too.
  */
 @Tag("slow")
 class RefundPolicyPropertyTest {
@@ -46,7 +46,7 @@ class RefundPolicyPropertyTest {
                     .toList();
         }
 
-        boolean allRejected() {
+        boolean allDeclined() {
             return openSends().stream().allMatch(call -> call.outcome() == OutcomeKind.DECLINED);
         }
 
@@ -60,59 +60,60 @@ class RefundPolicyPropertyTest {
     }
 
     @Test
-    void every_decision_keeps_every_invariant() {
+    void random_histories_satisfy_all_invariants() {
         forEachHistory(tried -> {
-            a_resend_needs_a_promise_a_young_key_and_any_possible_lookup(tried);
-            a_failure_is_booked_only_when_no_other_send_can_still_move_money(tried);
-            only_a_success_completes_and_every_success_does(tried);
-            a_wait_is_never_negative_and_every_decision_says_what_it_rests_on(tried);
+            assertResendIsSafe(tried);
+            assertFailsOnlyIfNoSendCanPay(tried);
+            assertCompletesExactlyOnSuccess(tried);
+            assertDecisionIsWellFormed(tried);
         });
     }
 
-    private static void a_resend_needs_a_promise_a_young_key_and_any_possible_lookup(Case tried) {
+    private static void assertResendIsSafe(Case tried) {
         if (tried.decision() instanceof Reschedule next
                 && next.next() == SEND
                 && !tried.openSends().isEmpty()) {
             boolean nothingMoved =
-                    tried.allRejected() && tried.contract().key().resend() != Resend.REPLAYS_EVERY_RESPONSE;
-            assertThat(nothingMoved || promisedAndYoung(tried)).isTrue();
-            // A resend that was allowed before and did not leave is tried again.
+                    tried.allDeclined() && tried.contract().key().resend() != Resend.REPLAYS_EVERY_RESPONSE;
+            assertThat(nothingMoved || isKeyStillGuaranteed(tried)).isTrue();
+            // A resend that was allowed earlier but never reached the provider is retried.
             boolean didNotLeave =
                     tried.outcome() instanceof NotSent && tried.facts().action() == SEND;
             boolean notThere = tried.outcome() instanceof NotFound && confirmed(tried);
-            boolean nothingElseCanAsk = List.of(LookupWay.PROVIDER_ID)
+            boolean hasNoUsableLookup = List.of(LookupWay.PROVIDER_ID)
                             .containsAll(tried.contract().lookup().ways())
                     && (tried.outcome() instanceof NotFound
                             || tried.outcome() instanceof NotSent
                             || tried.outcome() instanceof ProviderOutcome.Unknown)
                     && tried.openSends().stream().noneMatch(call -> call.outcome() == OutcomeKind.DECLINED);
-            boolean rejectedForNow = tried.outcome() instanceof Declined declined && declined.reviewReason() != null;
-            boolean rejectedTwice = tried.openSends().size() > 1
+            boolean declinedTemporarily =
+                    tried.outcome() instanceof Declined declined && declined.reviewReason() != null;
+            boolean declinedTwice = tried.openSends().size() > 1
                     && tried.openSends().reversed().stream()
                             .limit(2)
                             .allMatch(call -> call.outcome() == OutcomeKind.DECLINED);
-            boolean asksForStoredResponse = rejectedForNow && !rejectedTwice && confirmed(tried);
-            assertThat(didNotLeave || notThere || nothingElseCanAsk || asksForStoredResponse)
+            boolean asksForStoredResponse = declinedTemporarily && !declinedTwice && confirmed(tried);
+            assertThat(didNotLeave || notThere || hasNoUsableLookup || asksForStoredResponse)
                     .isTrue();
         }
     }
 
-    private static void a_failure_is_booked_only_when_no_other_send_can_still_move_money(Case tried) {
+    private static void assertFailsOnlyIfNoSendCanPay(Case tried) {
         if (tried.decision() instanceof Fail) {
             boolean allowed = switch (tried.outcome()) {
-                case Failed failed -> failureStays(tried);
-                case Declined declined -> rejectionStays(tried);
+                case Failed failed -> isFailureFinal(tried);
+                case Declined declined -> isDeclineFinal(tried);
                 default -> false;
             };
             assertThat(allowed).isTrue();
         }
     }
 
-    private static void only_a_success_completes_and_every_success_does(Case tried) {
+    private static void assertCompletesExactlyOnSuccess(Case tried) {
         assertThat(tried.decision() instanceof Complete).isEqualTo(tried.outcome() instanceof Succeeded);
     }
 
-    private static void a_wait_is_never_negative_and_every_decision_says_what_it_rests_on(Case tried) {
+    private static void assertDecisionIsWellFormed(Case tried) {
         switch (tried.decision()) {
             case Decision.PaidByChargeback paid -> throw new AssertionError("this history has no lost dispute");
             case Reschedule next -> {
@@ -125,7 +126,7 @@ class RefundPolicyPropertyTest {
         }
     }
 
-    private static boolean promisedAndYoung(Case tried) {
+    private static boolean isKeyStillGuaranteed(Case tried) {
         Instant tooOld = tried.facts()
                 .firstSentAt()
                 .plus(tried.contract().key().life())
@@ -143,14 +144,14 @@ class RefundPolicyPropertyTest {
                 .map(Call::calledAt)
                 .filter(visible::isBefore)
                 .toList();
-        boolean askable = promise.ways().contains(LookupWay.MERCHANT_REFERENCE)
+        boolean findsWithoutId = promise.ways().contains(LookupWay.MERCHANT_REFERENCE)
                 || promise.ways().contains(LookupWay.LIST_BY_PAYMENT);
-        return askable
+        return findsWithoutId
                 && counted.size() >= promise.notFoundTimes()
                 && !counted.getLast().isBefore(counted.getFirst().plus(promise.notFoundSpan()));
     }
 
-    private static boolean failureStays(Case tried) {
+    private static boolean isFailureFinal(Case tried) {
         Resend resend = tried.contract().key().resend();
         return tried.openSends().size() <= 1
                 || resend == Resend.REPLAYS_ACCEPTED
@@ -160,19 +161,19 @@ class RefundPolicyPropertyTest {
                                 .plus(tried.contract().timeLimits().maxInFlight()));
     }
 
-    private static boolean rejectionStays(Case tried) {
+    private static boolean isDeclineFinal(Case tried) {
         List<Call> open = tried.openSends();
         boolean rejected = open.stream().anyMatch(call -> call.outcome() == OutcomeKind.DECLINED);
-        return rejected && (tried.allRejected() || tried.contract().key().resend() == Resend.REPLAYS_EVERY_RESPONSE);
+        return rejected && (tried.allDeclined() || tried.contract().key().resend() == Resend.REPLAYS_EVERY_RESPONSE);
     }
 
     private static void forEachHistory(Consumer<Case> check) {
         long seed = Long.getLong("refunds.seed", 20_261_231);
-        System.out.println("histories by seed " + seed);
+        System.out.println("random histories from seed " + seed);
         Random random = new Random(seed);
-        RandomCallHistory stories = new RandomCallHistory(random);
+        RandomCallHistory generator = new RandomCallHistory(random);
         for (int history = 0; history < HISTORIES; history++) {
-            Case tried = tried(stories);
+            Case tried = tried(generator);
             try {
                 check.accept(tried);
             } catch (AssertionError broken) {
@@ -181,11 +182,11 @@ class RefundPolicyPropertyTest {
         }
     }
 
-    private static Case tried(RandomCallHistory stories) {
-        ProviderOutcome outcome = stories.outcome();
-        RefundFacts facts = stories.history(outcome).facts();
-        ProviderContract contract = stories.contract();
-        Instant now = facts.calls().getLast().claimedAt().plusMillis(Math.round(stories.pause() * 1000));
+    private static Case tried(RandomCallHistory generator) {
+        ProviderOutcome outcome = generator.outcome();
+        RefundFacts facts = generator.history(outcome).facts();
+        ProviderContract contract = generator.contract();
+        Instant now = facts.calls().getLast().claimedAt().plusMillis(Math.round(generator.pause() * 1000));
         return new Case(facts, outcome, contract, now, RefundPolicy.decide(facts, outcome, contract, now));
     }
 }

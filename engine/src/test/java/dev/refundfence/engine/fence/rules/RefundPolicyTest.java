@@ -36,24 +36,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table of outcomes and decisions, row by row and boundary by boundary: {@link PolicyRow} holds both. */
+/** Tests every rule of the policy and its boundaries, with the examples in {@link PolicyRow}. */
 class RefundPolicyTest {
 
     @ParameterizedTest
     @MethodSource("dev.refundfence.engine.fence.rules.PolicyRow#all")
-    void every_example_of_every_row_is_decided_as_the_row_says(Example example) {
+    void policy_decides_each_example_as_documented(Example example) {
         assertThat(decide(example.given())).isEqualTo(example.decision());
         assertThat(example.decision()).startsWith(example.row().decision);
     }
 
     @ParameterizedTest
     @EnumSource
-    void every_row_has_an_example_and_every_example_its_own_name(PolicyRow row) {
+    void every_rule_has_uniquely_named_examples(PolicyRow row) {
         assertThat(row.examples()).isNotEmpty().extracting(Example::name).doesNotHaveDuplicates();
     }
 
     @Test
-    void every_kind_of_decision_and_every_reason_of_a_review_has_its_row() {
+    void every_review_reason_has_a_rule() {
         // DataLossReview starts that review without the policy.
         assertThat(EnumSet.complementOf(EnumSet.of(ReviewReason.DATA_LOSS)).stream()
                         .map(reason -> "review " + reason.word()))
@@ -62,7 +62,7 @@ class RefundPolicyTest {
     }
 
     @Test
-    void a_pending_answer_keeps_the_id_it_named() {
+    void pending_response_keeps_its_provider_refund_id() {
         RefundFacts facts = CallHistory.of("send 0 pending").facts();
 
         Decision decision = RefundPolicy.decide(facts, outcome("pending"), Contracts.USUAL, CallHistory.at(1));
@@ -71,7 +71,7 @@ class RefundPolicyTest {
     }
 
     @Test
-    void a_pending_refund_waits_for_its_webhook_where_one_can_arrive() {
+    void pending_refund_polls_less_often_with_webhooks() {
         var contract =
                 Contracts.USUAL.with(Contracts.TIME_LIMITS.withWebhookFallbackPolling(List.of(Duration.ofHours(7))));
 
@@ -92,17 +92,17 @@ class RefundPolicyTest {
     private static ProviderContract contract(String name) {
         return switch (name) {
             case "usual" -> Contracts.USUAL;
-            case "every" -> Contracts.resending(REPLAYS_EVERY_RESPONSE);
-            case "again" -> Contracts.resending(EXECUTES_FAILED_AGAIN);
-            case "nothing" -> Contracts.resending(NO_PROMISE);
+            case "replays-all" -> Contracts.resending(REPLAYS_EVERY_RESPONSE);
+            case "retries-failed" -> Contracts.resending(EXECUTES_FAILED_AGAIN);
+            case "no-guarantee" -> Contracts.resending(NO_PROMISE);
             case "keyless" ->
                 Contracts.USUAL.with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, Duration.ZERO, NO_KEY));
-            case "thrice" -> Contracts.THRICE;
+            case "three-lookups" -> Contracts.THRICE;
             case "by-id" -> Contracts.BY_ID_ONLY;
-            case "mute" ->
+            case "no-lookup-no-guarantee" ->
                 Contracts.resending(ProviderContract.Resend.NO_PROMISE).with(ProviderContract.LookupPromise.NONE);
-            case "blind" -> Contracts.WITHOUT_LOOKUP;
-            default -> throw new IllegalArgumentException("no such contract: " + name);
+            case "no-lookup" -> Contracts.WITHOUT_LOOKUP;
+            default -> throw new IllegalArgumentException("unknown contract: " + name);
         };
     }
 
@@ -162,13 +162,13 @@ class RefundPolicyTest {
         "not_sent, 'claim-send 0, claim-send 899990, claim-send 900000'",
         "not_found, 'claim-send 0, claim-send 899990, lookup 900000 not_found'"
     })
-    void pause_uses_up_none_of_the_time_for_trying(String heard, String history) {
-        CallHistory told = CallHistory.of(history);
-        ProviderOutcome outcome = outcome(heard);
-        assertThat(RefundPolicy.decide(told.facts(), outcome, Contracts.USUAL, CallHistory.at(900_001)))
+    void pause_does_not_count_toward_retry_time_limit(String outcomeWord, String history) {
+        CallHistory calls = CallHistory.of(history);
+        ProviderOutcome outcome = outcome(outcomeWord);
+        assertThat(RefundPolicy.decide(calls.facts(), outcome, Contracts.USUAL, CallHistory.at(900_001)))
                 .isInstanceOf(Decision.ManualReview.class);
         assertThat(RefundPolicy.decide(
-                        told.facts(CallHistory.at(899_000)), outcome, Contracts.USUAL, CallHistory.at(900_001)))
+                        calls.facts(CallHistory.at(899_000)), outcome, Contracts.USUAL, CallHistory.at(900_001)))
                 .isInstanceOf(Reschedule.class);
     }
 
@@ -181,12 +181,12 @@ class RefundPolicyTest {
         "send 0 declined, REPLAYS_ACCEPTED, false",
         "send 0 declined, REPLAYS_EVERY_RESPONSE, true"
     })
-    void a_key_is_too_old_when_its_window_ends_and_a_send_is_in_doubt(String history, Resend resend, boolean inDoubt) {
+    void key_expires_only_if_send_may_have_paid(String history, Resend resend, boolean mayHavePaid) {
         ProviderContract contract = Contracts.resending(resend);
         RefundFacts facts = CallHistory.of(history).facts();
         Instant end = CallHistory.START.plus(contract.resendWindow());
 
         assertThat(facts.isKeyTooOld(contract, end.minusNanos(1000))).isFalse();
-        assertThat(facts.isKeyTooOld(contract, end)).isEqualTo(inDoubt);
+        assertThat(facts.isKeyTooOld(contract, end)).isEqualTo(mayHavePaid);
     }
 }

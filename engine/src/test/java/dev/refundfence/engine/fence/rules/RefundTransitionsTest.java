@@ -21,13 +21,13 @@ class RefundTransitionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void every_row_leads_where_it_says(Row row) {
+    void listed_transition_is_allowed(Row row) {
         assertThat(RefundTransitions.require(row.from(), row.cause())).isEqualTo(row);
     }
 
     @ParameterizedTest
     @EnumSource(RefundState.class)
-    void whatever_has_no_row_is_rejected_by_state_and_cause(RefundState from) {
+    void unlisted_transition_is_rejected(RefundState from) {
         for (TransitionCause cause : TransitionCause.values()) {
             if (rows().stream().noneMatch(row -> row.from() == from && row.cause() == cause)) {
                 assertThatThrownBy(() -> RefundTransitions.require(from, cause))
@@ -44,14 +44,14 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void the_table_is_immutable() {
+    void transition_table_is_immutable() {
         Row row = new Row(RefundState.FAILED, TransitionCause.CLAIMED, RefundState.RUNNING, null);
 
         assertThatThrownBy(() -> RefundTransitions.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test
-    void a_closed_refund_never_opens_again_and_changes_only_by_a_return_or_an_operator() {
+    void finished_refund_never_reopens() {
         assertThat(rows())
                 .filteredOn(row -> row.from() != null && row.from().isClosed())
                 .allMatch(row -> row.to().isClosed())
@@ -65,15 +65,15 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void every_cause_has_its_row() {
+    void every_cause_has_a_transition() {
         assertThat(rows()).extracting(Row::cause).containsAll(Arrays.asList(TransitionCause.values()));
     }
 
     @ParameterizedTest
     @MethodSource("rows")
-    void acceptance_review_and_every_end_have_an_event(Row row) {
-        boolean told = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
-        String ofState = told ? "refund." + row.to().word() : null;
+    void accepted_reviewed_and_finished_refunds_publish_events(Row row) {
+        boolean publishesEvent = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
+        String ofState = publishesEvent ? "refund." + row.to().word() : null;
         String expected = switch (row.cause()) {
             case ACCEPTED -> "refund.accepted";
 

@@ -29,7 +29,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A refund of 30 of a payment of 100, and what is known when it is about to be sent. */
+/** Checks the send rules for a refund of 30 from a payment of 100. Each row lists what is known just before the send. */
 class SendRulesTest {
     private static final long REFUND = 1;
     private static final Money CAPTURED = new Money(100, "EUR");
@@ -65,7 +65,7 @@ class SendRulesTest {
             reversed 30                    |                         |
             old key                        | LOOK_UP_FIRST           |
             """)
-    void first_rule_that_applies_decides(String known, StopReason reason, HoldReason hold) {
+    void first_matching_rule_stops_the_send(String known, StopReason reason, HoldReason hold) {
         List<String> facts = List.of(known.split(", "));
         SendFacts send =
                 facts(facts, new PaymentRead.Described(CAPTURED, null, false, RefundCoverage.EXPLAINED), Set.of());
@@ -81,7 +81,7 @@ class SendRulesTest {
                 .isEqualTo(hold);
     }
 
-    /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */
+    /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider did not respond. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             100 | nothing                    |                     |
@@ -104,12 +104,13 @@ class SendRulesTest {
             100 | lists it, disputed         |                     | LOOK_UP_FIRST
             99  | lists it, open at provider |                     | LOOK_UP_FIRST
             """)
-    void read_of_the_payment_is_judged_too(Long captured, String known, StopReason overruled, StopReason reason) {
+    void payment_read_from_provider_can_stop_the_send(
+            Long captured, String known, StopReason overruled, StopReason reason) {
         List<String> facts = List.of(known.split(", "));
         RefundCoverage refunds = facts.contains("lists it")
                 ? RefundCoverage.CONTAINS_THIS_REFUND
                 : facts.contains("unexplained") ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
-        PaymentRead answer = captured == null
+        PaymentRead read = captured == null
                 ? new PaymentRead.NoResponse(new ProviderOutcome.NotSent("timeout"))
                 : new PaymentRead.Described(
                         new Money(captured, facts.contains("USD") ? "USD" : "EUR"),
@@ -120,7 +121,7 @@ class SendRulesTest {
                         facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
         Rejected rejection =
-                SendRules.findReasonToStop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
+                SendRules.findReasonToStop(facts(facts, read, overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(rejection == null ? null : rejection.reason()).isEqualTo(reason);
     }
@@ -132,7 +133,7 @@ class SendRulesTest {
             dashboard 15     | [POSSIBLE_DUPLICATE]
             lost 100         | [DISPUTE_LOST, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE]
             """)
-    void manual_payout_passes_the_rows_about_the_payment(String known, String reasons) {
+    void manual_payout_is_checked_against_payment_rules(String known, String reasons) {
         PayoutFacts payout = payout(List.of(known.split(", ")), PaymentRead.NOT_READ, Set.of());
 
         assertThat(SendRules.findReasonsToStop(payout).stream()
@@ -208,7 +209,7 @@ class SendRulesTest {
                 facts.contains("contradicted") ? PaymentBooks.ReadState.AWAITED : PaymentBooks.ReadState.NOT_NEEDED);
     }
 
-    /** From a fact such as "dashboard 30" or "lost 100". */
+    /** Builds an outflow from a fact such as "dashboard 30" or "lost 100". */
     private static Outflow outflow(long id, String fact) {
         String word = fact.replaceAll(" .*", "");
         OutflowKind kind = switch (word) {

@@ -5,10 +5,9 @@ import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The text of {@code docs/reference/state-machine.md}: the picture and the table of {@link RefundTransitions}. */
+/** Generates the diagram and the table in {@code docs/reference/state-machine.md} from {@link RefundTransitions}. */
 final class StateMachinePage {
 
     static final String REWRITE =
@@ -21,13 +20,14 @@ final class StateMachinePage {
         return """
                 # The states of a refund
 
-                Generated from `RefundTransitions`; a test fails if it differs. To regenerate it:
+                A refund in `ready`, `running` or `manual_review` is open, and its amount is reserved.
+                When the refund moves to a final state, the payment's refundable balance is recalculated.
+                A finished refund never reopens. Its state changes only if the money is returned, or if operators correct it.
+                Every transition adds a row to the table `refund_transitions`, in the same transaction.
+
+                This page is generated from `RefundTransitions`. To regenerate it, run:
 
                     %s
-
-                Every transition adds one row to `refund_transitions`, in the same transaction. The enums `RefundState` and `TransitionCause` document
-                the states and causes. Unreachable states: %s.
-                An open refund reserves its amount. A transition to a closed state computes the payment's balance anew.
 
                 ```mermaid
                 stateDiagram-v2
@@ -40,7 +40,6 @@ final class StateMachinePage {
                 %s
                 """.formatted(
                         REWRITE,
-                        unreached(rows),
                         lines(
                                 rows,
                                 row -> "    " + node(row.from()) + " --> " + node(row.to()) + " : "
@@ -59,16 +58,7 @@ final class StateMachinePage {
         return rows.stream().map(line).collect(Collectors.joining("\n"));
     }
 
-    private static String unreached(List<Row> rows) {
-        List<RefundState> reached = rows.stream().map(Row::to).toList();
-        String names = Stream.of(RefundState.values())
-                .filter(state -> !reached.contains(state))
-                .map(StateMachinePage::word)
-                .collect(Collectors.joining(", "));
-        return names.isEmpty() ? "none" : names;
-    }
-
-    /** Every reachable closed state is drawn as an end state. */
+    /** Draws every reachable final state as an end state. */
     private static String ends(List<Row> rows) {
         return rows.stream()
                 .map(Row::to)
@@ -83,6 +73,6 @@ final class StateMachinePage {
     }
 
     private static String word(@Nullable RefundState state) {
-        return state == null ? "(not stored)" : "`" + state.word() + "`";
+        return state == null ? "(new)" : "`" + state.word() + "`";
     }
 }

@@ -13,15 +13,13 @@ class StateMachinePageTest {
     private static final Path PAGE = Folders.home().resolve("docs/reference/state-machine.md");
 
     @Test
-    void the_checked_in_page_is_what_the_table_says() throws IOException {
+    void state_machine_page_is_up_to_date() throws IOException {
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             Files.writeString(PAGE, StateMachinePage.text());
         }
 
         assertThat(Files.readString(PAGE))
-                .as(
-                        "docs/reference/state-machine.md is not what RefundTransitions says; write it anew: %s",
-                        StateMachinePage.REWRITE)
+                .as("docs/reference/state-machine.md is out of date; regenerate it: %s", StateMachinePage.REWRITE)
                 .isEqualTo(StateMachinePage.text());
     }
 }

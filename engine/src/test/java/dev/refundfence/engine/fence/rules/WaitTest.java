@@ -20,7 +20,7 @@ class WaitTest {
         "SELLER_DISCONNECTED, SELLER_DISCONNECTED, false",
         "SELLER_DISCONNECTED, UNREACHABLE, false"
     })
-    void a_wait_for_a_seller_is_never_mixed_with_one_for_the_payment(StopReason first, StopReason next, boolean isNew) {
+    void seller_and_payment_problems_have_separate_time_limits(StopReason first, StopReason next, boolean isNew) {
         var wait = new Wait(first, Instant.EPOCH);
         Instant later = Instant.EPOCH.plusSeconds(1);
 
@@ -28,7 +28,7 @@ class WaitTest {
     }
 
     @Test
-    void unexplained_refunds_replace_the_wait_for_a_capture_so_that_operators_see_what_they_overrule() {
+    void unexplained_refunds_replace_not_captured_as_wait_reason() {
         var wait = new Wait(StopReason.NOT_CAPTURED, Instant.EPOCH);
 
         assertThat(wait.afterCall(StopReason.REFUNDS_UNEXPLAINED, Instant.EPOCH.plusSeconds(1)))
@@ -37,7 +37,7 @@ class WaitTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SELLER_DISCONNECTED")
-    void two_causes_that_take_turns_restart_the_limit_at_most_once(StopReason first) {
+    void alternating_causes_restart_time_limit_at_most_once(StopReason first) {
         Instant start = Instant.EPOCH;
         for (StopReason second : EnumSet.complementOf(EnumSet.of(StopReason.SELLER_DISCONNECTED))) {
             Wait wait = new Wait(first, start).afterCall(second, start.plusSeconds(1));

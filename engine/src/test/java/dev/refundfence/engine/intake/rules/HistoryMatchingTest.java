@@ -20,12 +20,12 @@ class HistoryMatchingTest {
         return JUNE_3.plus(Duration.ofDays(days));
     }
 
-    /** Of a provider that lists all refunds. */
+    /** A refund listed by a provider that lists all refunds. */
     private static KnownRefund listed(String id, int days) {
         return new KnownRefund(id, true, FIFTEEN, true, daysLater(days), null, true, false);
     }
 
-    private static EarlierRefund of(Instant at) {
+    private static EarlierRefund declaredAt(Instant at) {
         return new EarlierRefund(1_500, at, null, null);
     }
 
@@ -34,48 +34,52 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void an_id_decides_whatever_the_amount_and_the_date() {
+    void same_refund_id_matches_despite_amount_and_date() {
         KnownRefund known = listed("re_1", 100);
 
-        assertThat(match(List.of(of(null), new EarlierRefund(1, JUNE_3, "re_1", null)), known))
+        assertThat(match(List.of(declaredAt(null), new EarlierRefund(1, JUNE_3, "re_1", null)), known))
                 .isEqualTo(Map.of(1, known));
     }
 
     @Test
-    void two_ids_are_two_refunds() {
+    void different_refund_ids_do_not_match() {
         assertThat(match(List.of(new EarlierRefund(1_500, JUNE_3, "re_2", null)), listed("re_1", 0)))
                 .isEmpty();
     }
 
     @Test
-    void without_an_id_the_amount_must_be_equal_and_the_dates_at_most_three_days_apart() {
-        assertThat(match(List.of(of(JUNE_3)), listed("re_1", 3))).hasSize(1);
-        assertThat(match(List.of(of(JUNE_3)), listed("re_1", 4))).isEmpty();
+    void match_without_id_needs_same_amount_within_three_days() {
+        assertThat(match(List.of(declaredAt(JUNE_3)), listed("re_1", 3))).hasSize(1);
+        assertThat(match(List.of(declaredAt(JUNE_3)), listed("re_1", 4))).isEmpty();
         assertThat(match(List.of(new EarlierRefund(1_501, JUNE_3, null, null)), listed("re_1", 0)))
                 .isEmpty();
     }
 
     @Test
-    void a_known_refund_is_used_once() {
-        assertThat(match(List.of(of(null), of(null)), listed("re_1", 0))).containsOnlyKeys(0);
+    void known_refund_is_matched_only_once() {
+        assertThat(match(List.of(declaredAt(null), declaredAt(null)), listed("re_1", 0)))
+                .containsOnlyKeys(0);
     }
 
     @Test
-    void a_refund_with_a_date_chooses_before_one_without() {
+    void dated_refund_is_matched_before_undated_refund() {
         KnownRefund older = listed("re_1", 0);
         KnownRefund newer = listed("re_2", 30);
 
-        assertThat(match(List.of(of(null), of(JUNE_3)), older, newer)).isEqualTo(Map.of(0, newer, 1, older));
+        assertThat(match(List.of(declaredAt(null), declaredAt(JUNE_3)), older, newer))
+                .isEqualTo(Map.of(0, newer, 1, older));
     }
 
     @Test
-    void an_amount_alone_does_not_identify_a_refund_that_only_a_webhook_has_shown() {
-        assertThat(match(List.of(of(null)), new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, false, false)))
+    void amount_alone_does_not_match_refund_known_only_from_webhook() {
+        assertThat(match(
+                        List.of(declaredAt(null)),
+                        new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, false, false)))
                 .isEmpty();
     }
 
     @Test
-    void two_keys_are_two_refunds() {
+    void different_operation_keys_do_not_match() {
         var known = new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, "return-1", true, false);
 
         assertThat(match(List.of(new EarlierRefund(1_500, JUNE_3, null, "return-2")), known))
@@ -85,8 +89,10 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void a_failed_refund_is_not_taken_for_one_that_was_paid() {
-        assertThat(match(List.of(of(JUNE_3)), new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true, false)))
+    void failed_refund_does_not_match_declared_refund() {
+        assertThat(match(
+                        List.of(declaredAt(JUNE_3)),
+                        new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true, false)))
                 .isEmpty();
     }
 }

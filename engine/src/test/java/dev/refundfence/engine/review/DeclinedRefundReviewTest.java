@@ -1,0 +1,52 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.types.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ReviewReason;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** While the customer may have the money, or may never have paid it, operators must end the refund before anybody pays in another way. */
+@Tag("service")
+@Tag("slow")
+class DeclinedRefundReviewTest {
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @ParameterizedTest
+    @CsvSource({"DECLINE_UNCLEAR, true", "NOT_CAPTURED, true", "INSUFFICIENT_BALANCE, false"})
+    void offers_failure_but_no_manual_payout(ReviewReason reason, boolean isDoubtful) {
+        var rejected = store.rejected();
+        store.write(rejected, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));
+        store.rows.backdateSends(rejected.jobId(), "2 HOUR");
+
+        ReviewState standing = store.reviewState(rejected.jobId());
+
+        assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
+                .isEqualTo(!isDoubtful);
+        assertThat(standing.offered()).contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OUTCOME_UNKNOWN", "DATA_LOSS", "FIX_AND_RESEND"})
+    void unclear_decline_blocks_manual_payout_in_any_review(ReviewReason reason) {
+        var sender = store.newStartedSend();
+        store.storeResponse(sender, NextAction.SEND, new Declined("new_code", ReviewReason.DECLINE_UNCLEAR, false));
+        store.write(sender, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));
+        store.rows.backdateSends(sender.jobId(), "2 HOUR");
+
+        assertThat(store.reviewState(sender.jobId()).offered())
+                .noneMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY)
+                .contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
+    }
+}

@@ -1,0 +1,248 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Answers of the provider that prove nothing, and must still not be forgotten. */
+@Tag("service")
+@Tag("slow")
+class InconclusiveResponsesTest extends ReadablePayment {
+
+    @Test
+    void interrupted_read_with_lower_total_is_retried() {
+        long paid = books.accept(3_000);
+        assertThat(turn(paid)).isEqualTo("succeeded");
+        answer = new PaymentRead.NoResponse(
+                new ProviderOutcome.NotSent("no list"), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));
+        turn(books.accept(1_000));
+
+        assertThat(store.rows.dueReads(StoreFixture.LEDGER, provider.name)).hasSize(1);
+    }
+
+    @Test
+    void unexplained_refunded_total_counts_until_dismissed() {
+        var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
+        answer = new PaymentRead.Described(
+                new Money(OnePayment.CAPTURED, "EUR"),
+                null,
+                false,
+                PaymentRead.RefundCoverage.UNEXPLAINED,
+                total,
+                PaymentRead.Split.NONE);
+        turn(books.accept(1_000));
+        assertThat(books.entries()).containsExactly("reported 2000");
+
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.UNEXPLAINED);
+        turn(books.accept(1_000));
+
+        assertThat(books.balance().externalMinor()).isZero();
+    }
+
+    @Test
+    void stale_read_of_lost_dispute_fails_no_refund() {
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+        books.show(dispute(Dispute.Status.WON));
+        long job = books.accept(2_000);
+
+        books.inbox.storeDisputeFromPaymentRead(
+                StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST), Duration.ofHours(1));
+
+        assertThat(books.balance().externalMinor()).isZero();
+        disputes = List.of(dispute(Dispute.Status.WON));
+        books.lookUp();
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void success_after_resend_is_verified_by_lookup() {
+        rejection = new ProviderOutcome.Unknown("timed out");
+        long job = books.accept(3_000);
+        turn(job);
+        store.rows.backdateSends(job, "2 HOUR");
+        turn(job);
+        rejection = null;
+        assertThat(turn(job)).isEqualTo("succeeded");
+        provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
+
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @Test
+    void finds_return_missing_from_truncated_list() {
+        long paid = books.accept(3_000);
+        turn(paid);
+        provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
+        unlisted = 1;
+        answer = shown("EUR", PaymentRead.RefundCoverage.UNEXPLAINED);
+        turn(books.accept(1_000));
+
+        books.lookUp();
+
+        assertThat(store.rows.job(paid).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {500, 3_500, 4_000})
+    void poll_reads_payment_only_if_refunded_total_differs(long total) {
+        boolean cameBack = total == 500;
+        long paid = books.accept(3_000);
+        turn(paid);
+        var other = provider.make(null, 500);
+        other.status = ReportedRefund.Status.PENDING;
+        books.tell(provider.event(other, DashboardProvider.Form.FULL));
+        books.lookUp();
+        lastQuery = null;
+        provider.refunds.getFirst().status = cameBack ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
+        totalSeenByFind = new Money(total, "EUR");
+
+        books.lookUp();
+
+        assertThat(lastQuery != null).isEqualTo(total != 3_500);
+        assertThat(store.rows.job(paid).getState().word()).isEqualTo(cameBack ? "returned" : "succeeded");
+    }
+
+    @Test
+    void operator_confirmed_refund_awaits_provider_confirmation() {
+        rejection = new ProviderOutcome.Unknown("timed out");
+        long job = books.accept(3_000);
+        turn(job);
+        store.rows.backdateSends(job, "2 HOUR");
+        turn(job);
+        putInReview(job);
+        var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        unanswered = ours.id;
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(ours.id, null)))
+                .isInstanceOf(ResolutionResult.Applied.class);
+        unlisted = 1;
+        books.tell(provider.event(provider.make(null, 2_900), DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("paid_twice");
+
+        unanswered = null;
+        books.lookUp();
+
+        assertThat(books.cases()).as("after the proof").containsExactly("paid_twice");
+    }
+
+    @Test
+    void operator_entered_id_of_non_refund_opens_case() {
+        rejection = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
+        long job = books.accept(3_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        restOf = provider.name;
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("rest", null));
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
+    }
+
+    @Test
+    void unknown_dispute_reversal_triggers_read_at_registration() {
+        String late = provider.name + "-late";
+        disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+        var at = new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, late);
+        store.paymentIntake.register(new Payment(StoreFixture.SHOP, late, at, new Money(10_000, "EUR")));
+
+        books.lookUp();
+
+        assertThat(store.payments.find(StoreFixture.SHOP, late).orElseThrow().externalMinor())
+                .isEqualTo(3_000);
+    }
+
+    @Test
+    void unknown_dispute_reversal_triggers_payment_read() {
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        books.importChargeback(new ReportedRefund(
+                "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @Test
+    void won_dispute_reversal_triggers_payment_read() {
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+        disputes = List.of(dispute(Dispute.Status.WON));
+        books.show(disputes.getFirst());
+        books.lookUp();
+        disputes = List.of(dispute(Dispute.Status.LOST));
+
+        books.importChargeback(new ReportedRefund(
+                "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void webhook_corrects_settlement_line_with_wrong_payment(boolean eventIsFirst) {
+        String charge = "charge-" + provider.name;
+        var lost = new Dispute("dp", List.of("not-" + provider.name, charge), Dispute.Status.LOST, THIRTY, null);
+        if (eventIsFirst) {
+            books.inbox.store(books.source(), lost);
+        }
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name, charge), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        if (!eventIsFirst) {
+            confirm(OutflowKind.DISPUTE);
+            books.inbox.store(books.source(), lost);
+        }
+
+        assertThat(books.balance().externalMinor()).isZero();
+    }
+
+    @Test
+    void payment_is_read_when_dismissed_refund_moves_elsewhere() {
+        books.importChargeback(
+                new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
+        books.importChargeback(
+                new ReportedRefund("other", List.of("another"), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        disputes = List.of(dispute(Dispute.Status.LOST));
+
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void confirmed_non_refund_opens_case_only_for_other_payment(boolean ofAnother) {
+        books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
+        confirm(OutflowKind.REFUND);
+        restOf = ofAnother ? "another" : provider.name;
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.cases()).isEqualTo(ofAnother ? List.of("report_unconfirmed") : List.of());
+    }
+}

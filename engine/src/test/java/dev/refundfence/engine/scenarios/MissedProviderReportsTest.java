@@ -1,0 +1,338 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Money that moves while a report about it is lost, repeated or vague. */
+@Tag("service")
+@Tag("slow")
+class MissedProviderReportsTest extends ReadablePayment {
+
+    @Test
+    void previously_disproved_return_is_looked_up_again() {
+        long job = books.accept(3_000);
+        turn(job);
+        var paid = provider.refunds.getFirst();
+        var line = new SettlementLine(1, null, paid.id, THIRTY, SettlementLine.Status.RETURNED);
+        books.inbox.store(StoreFixture.LEDGER, provider.name, line);
+        books.lookUp();
+        assertThat(books.lookUp()).as("the false line is refuted").isFalse();
+
+        paid.status = Status.FAILED;
+        books.inbox.store(StoreFixture.LEDGER, provider.name, line);
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @Test
+    void operator_confirmed_total_is_polled_until_itemized() {
+        hint(3_000);
+        confirm(OutflowKind.UNEXPLAINED);
+        answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
+        books.lookUp();
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
+
+        provider.make(null, 3_000).status = Status.FAILED;
+        provider.make(null, 2_000);
+        answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
+        books.lookUp();
+
+        assertThat(books.balance().externalMinor()).isEqualTo(2_000);
+        assertThat(books.lookUp()).isFalse();
+        assertThat(decide(Resolution.CONFIRM_OUTFLOW, OutflowKind.UNEXPLAINED))
+                .isInstanceOf(ResolutionResult.Rejected.class);
+    }
+
+    @Test
+    void ignored_entry_counts_once_it_proves_to_be_refund() {
+        var entry = provider.make(null, 3_000);
+        showsNoRefund = true;
+        books.tell(provider.event(entry, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("reversed 0");
+
+        showsNoRefund = false;
+        long job = books.accept(3_000);
+        turn(job);
+        books.lookUp();
+
+        assertThat(turn(job)).isEqualTo("manual_review");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void operator_confirmed_refund_is_still_looked_up() {
+        var pending = provider.make(null, 3_000);
+        books.tell(provider.event(pending, DashboardProvider.Form.FULL));
+        confirm(OutflowKind.REFUND);
+        pending.status = Status.FAILED;
+
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+    }
+
+    @Test
+    void unresponsive_lookup_does_not_block_others() {
+        for (int i = 0; i < 25; i++) {
+            var refund = provider.make(null, 100);
+            books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+            unanswered = refund.id;
+        }
+        unlisted = 25;
+
+        books.lookupDue();
+
+        assertThat(books.entries()).filteredOn("confirmed 100"::equals).hasSize(24);
+    }
+
+    @Test
+    void manual_payout_waits_for_check_of_zero_total() {
+        long job = failed();
+        provider.make(null, 3_000);
+
+        hint(0);
+        assertTransferIsRejected(job, Obstacle.MAY_BE_PAID);
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void lower_refunded_total_reveals_returned_refund() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(null, 1_000);
+
+        hint(1_000);
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+        assertThat(books.balance().refundableMinor()).isEqualTo(9_000);
+    }
+
+    @Test
+    void full_chargeback_finishes_declined_refund() {
+        rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
+        long job = books.accept(3_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        store.rows.backdateSends(job, "2 HOUR");
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", OnePayment.CAPTURED, false);
+
+        books.resolve(job, Resolution.SEND_AGAIN, Details.NONE);
+
+        assertThat(turn(job)).isEqualTo("paid_another_way");
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
+    }
+
+    @Test
+    void return_overruled_by_operators_is_still_looked_up() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+        books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+        confirm(OutflowKind.REFUND);
+
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @Test
+    void external_total_reported_while_refund_pending_opens_case() {
+        pends = true;
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.SUCCEEDED;
+        provider.make(null, 3_000);
+        hint(6_000);
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void dashboard_refund_opens_case_only_from_half_our_amount() {
+        long job = books.accept(3_000);
+        turn(job);
+        var later = provider.make(null, 1_000);
+        later.madeBy = store.rows.job(job).getClosedAt();
+        books.tell(provider.event(later, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).isEmpty();
+
+        var earlier = provider.make(null, 2_000);
+        earlier.madeBy = store.rows.job(job).getFirstSentAt();
+        books.tell(provider.event(earlier, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void zero_total_reported_during_read_stops_send() {
+        long job = books.accept(3_000);
+        duringRead = () -> {
+            provider.make(null, 3_000);
+            hint(0);
+        };
+
+        assertThat(turn(job)).isEqualTo("ready");
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void succeeded_refund_that_is_pending_again_opens_case() {
+        turn(books.accept(3_000));
+        var paid = provider.refunds.getFirst();
+        paid.status = Status.PENDING;
+        books.tell(provider.event(paid, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+
+        paid.status = Status.SUCCEEDED;
+        books.lookUp();
+
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void duplicate_case_stays_open_when_pending_refund_succeeds() {
+        long job = books.accept(3_000);
+        turn(job);
+        change(provider.refunds.getFirst(), Status.PENDING);
+        assertThat(books.resolutions.propose(
+                        store.proposal(
+                                job,
+                                Resolution.CONFIRM_SUCCEEDED,
+                                Details.forConfirmSucceeded(provider.refunds.getFirst().id, null)),
+                        Resolutions.DecisionMode.SINGLE))
+                .as("booking it again would change nothing")
+                .isInstanceOf(ResolutionResult.Rejected.class);
+        refundInDashboard();
+
+        change(provider.refunds.getFirst(), Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void operator_confirmed_refund_is_polled_until_final_lookup() {
+        var refund = provider.make(null, 3_000);
+        books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+        confirm(OutflowKind.REFUND);
+        books.lookUp();
+        store.rows.execute("UPDATE outflows SET counted_at = counted_at - INTERVAL 8 DAY WHERE payment_id = '"
+                + provider.name + "'");
+
+        unanswered = refund.id;
+        assertThat(books.lookUp()).isTrue();
+        unanswered = null;
+        assertThat(List.of(books.lookUp(), books.lookUp())).containsExactly(true, false);
+    }
+
+    @Test
+    void possibly_stale_success_does_not_clear_pending_report() {
+        long job = books.accept(3_000);
+        var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        books.tell(provider.event("bounced", ours, Status.PENDING, DashboardProvider.Form.FULL));
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        ours.status = Status.FAILED;
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @Test
+    void confirmed_pending_refund_is_not_reclassified_as_non_refund() {
+        var refund = provider.make(null, 3_000);
+        change(refund, Status.PENDING);
+
+        showsNoRefund = true;
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void slow_response_does_not_stop_polling_pending_refund() {
+        long job = books.accept(3_000);
+        duringSend = () -> change(provider.refunds.getFirst(), Status.PENDING);
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void mistyped_id_is_detected_after_long_outage() {
+        rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
+        long job = books.accept(3_000);
+        turn(job);
+        unanswered = "mistyped";
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("mistyped", null));
+        books.aDayPasses();
+        books.lookUp();
+
+        unanswered = null;
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("report_unconfirmed");
+    }
+
+    @Test
+    void earlier_settlement_line_opens_case_when_matched_late() {
+        var outside = new DashboardProvider.Refund("re-unlisted", null, 3_000);
+        books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        provider.refunds.add(outside);
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void settlement_line_without_payment_is_checked_after_outage() {
+        var outside = provider.make(null, 3_000);
+        unanswered = outside.id;
+        books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));
+        books.aDayPasses();
+        books.lookUp();
+
+        unanswered = null;
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    private void change(DashboardProvider.Refund refund, Status status) {
+        refund.status = status;
+        books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+        books.lookUp();
+    }
+}

@@ -1,0 +1,305 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.refund.RejectionCode.PAYMENT_CONFLICT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.intake.RegistrationResult;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.Response;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A registration can grow or be corrected, and no refund then leaves twice or leaves the wrong payment. */
+@Tag("service")
+@Tag("slow")
+class PaymentCorrectionTest extends PaymentWithAPast {
+
+    private final String wrongId = key("wrong");
+
+    private RegistrationResult correct(long minor) {
+        return registrations.correct(payment(id, euros(minor)));
+    }
+
+    @Test
+    void captured_amount_grows_and_ignores_stale_registration() {
+        registrations.register(payment(id, euros(4_000)));
+        register();
+        registrations.register(payment(id, euros(4_000)));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    @Test
+    void checks_for_new_capture_before_rejecting_refund() {
+        registrations.register(payment(id, euros(4_000)));
+
+        assertThat(work(accepted("second-parcel", 6_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void rejection_is_not_final_while_provider_is_unavailable() {
+        registrations.register(payment(id, euros(4_000)));
+        isDown = true;
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(IntakeResult.Rejected.class);
+        isDown = false;
+
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(IntakeResult.Accepted.class);
+    }
+
+    @Test
+    void registration_cannot_change_currency_or_payment_id() {
+        register();
+
+        assertRejectedWhole(
+                () -> registrations.register(payment(id, new Money(20_000, "USD"))), PAYMENT_CONFLICT, "correction");
+        assertRejectedWhole(
+                () -> registrations.register(payment(wrongId, euros(20_000))), PAYMENT_CONFLICT, "correction");
+    }
+
+    @Test
+    void waiting_refund_uses_corrected_payment_id() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("waits", 3_000);
+
+        correct(10_000);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+        assertThat(sentTo).containsExactly(id);
+    }
+
+    @Test
+    void read_of_old_payment_id_does_not_allow_send() {
+        provider.make(null, 3_000);
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("paid-in-the-dashboard", 3_000);
+        duringRead = () -> correct(10_000);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void operator_override_does_not_apply_to_corrected_id(boolean decidesFirst) {
+        captured = 9_000;
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("waits", 3_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+        Runnable sendAgain = () -> books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE);
+        List<Runnable> steps = List.of(sendAgain, () -> correct(10_000));
+
+        (decidesFirst ? steps : steps.reversed()).forEach(Runnable::run);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+
+        sendAgain.run();
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void external_refunds_follow_corrected_payment_id() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        webhook(provider.make(null, 3_000));
+
+        correct(10_000);
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+
+        registrations.correct(payment(wrongId, euros(10_000)));
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    /** The provider takes 30.00 for the wrong id, and then fails that refund. */
+    private DashboardProvider.Refund rejectedLater() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("rejected", 3_000);
+        String providerKey = store.rows.job(job).getProviderKey();
+        duringSend = () -> provider.make(providerKey, 3_000).status = ReportedRefund.Status.PENDING;
+        books.turn(job);
+        duringSend = () -> {};
+        assertRejectedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
+        DashboardProvider.Refund refund = provider.withKey(providerKey);
+        refund.status = ReportedRefund.Status.FAILED;
+        reportForWrongId(refund);
+        assertThat(work(job)).isEqualTo("failed");
+        return refund;
+    }
+
+    private void reportForWrongId(DashboardProvider.Refund refund) {
+        var reported =
+                new ReportedRefund(refund.id, List.of(wrongId), euros(refund.minor), refund.status, refund.madeBy);
+        books.inbox.store(
+                new Origin(StoreFixture.LEDGER, id, ReportSource.EVENT, Origin.Grade.PROOF, true),
+                new ProviderEvent(
+                        refund.id + refund.status,
+                        new ProviderEvent.RefundRef(refund.key, refund.id),
+                        send -> reported.outcome(),
+                        new Response(refund.status.name(), euros(refund.minor), "{}"),
+                        reported));
+    }
+
+    @Test
+    void declined_refunds_allow_id_change_but_not_currency() {
+        rejectedLater();
+
+        assertRejectedWhole(
+                () -> registrations.correct(payment(id, new Money(10_000, "USD"))),
+                PAYMENT_CONFLICT,
+                "may have accepted a refund");
+        assertThat(correct(10_000)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
+        assertThat(work(accepted("again", 3_000))).isEqualTo("succeeded");
+        assertThat(paid()).containsExactly(0L, 3_000L);
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void late_payout_under_old_id_stops_replacement_refund() {
+        DashboardProvider.Refund rejected = rejectedLater();
+        correct(10_000);
+        long again = accepted("again", 3_000);
+
+        reportForWrongId(new DashboardProvider.Refund(rejected.id + "-late", rejected.key, 3_000));
+
+        assertThat(books.cases()).containsExactly("succeeded_after_failed");
+        assertThat(work(again)).isEqualTo("manual_review");
+        assertThat(sentTo).containsExactly(wrongId);
+    }
+
+    @Test
+    void late_success_of_failed_refund_stops_replacement() {
+        isReadable = false;
+        DashboardProvider.Refund rejected = rejectedLater();
+        correct(10_000);
+        long again = accepted("again", 3_000);
+
+        rejected.status = ReportedRefund.Status.SUCCEEDED;
+        rejected.madeBy = Instant.now().plusSeconds(3_600);
+        reportForWrongId(rejected);
+
+        assertThat(work(again)).isNotEqualTo("succeeded");
+        assertThat(sentTo).containsExactly(wrongId);
+    }
+
+    @Test
+    void payment_id_cannot_change_after_send() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        work(accepted("sent", 3_000));
+
+        assertRejectedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
+    }
+
+    @Test
+    void payment_id_cannot_change_after_history_is_declared() {
+        isReadable = false;
+        registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
+
+        assertRejectedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "earlier refunds");
+    }
+
+    @Test
+    void payment_id_cannot_change_after_history_completes_refund() {
+        DashboardProvider.Refund old = provider.make(null, 3_000);
+        register();
+        long job = accepted("old", 3_000);
+        work(job);
+        register(new EarlierRefund(3_000, null, old.id, key("old")));
+
+        RegistrationResult answer = registrations.correct(payment(key("second-capture"), euros(10_000)));
+
+        work(job);
+        assertThat(provider.refunds).containsExactly(old);
+        assertThat(answer).isInstanceOf(RegistrationResult.Rejected.class);
+    }
+
+    @Test
+    void open_dispute_follows_corrected_payment_id() {
+        isReadable = false;
+        register();
+        books.inbox.store(books.source(), new Dispute("dp", List.of(id), Dispute.Status.OPEN, euros(3_000), null));
+
+        registrations.correct(payment(wrongId, euros(10_000)));
+        assertThat(books.balance().disputed()).isFalse();
+
+        correct(10_000);
+        assertThat(books.balance().disputed()).isTrue();
+    }
+
+    @Test
+    void currency_cannot_change_while_refund_is_open() {
+        register();
+        accepted("open", 3_000);
+
+        assertRejectedWhole(
+                () -> registrations.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "open refund");
+    }
+
+    @Test
+    void captured_amount_cannot_drop_below_refunded_amount() {
+        register();
+        work(accepted("sent", 3_000));
+
+        assertRejectedWhole(() -> correct(2_999), RejectionCode.AMOUNT_INVALID, "1 too low");
+        assertThat(correct(3_000)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
+    }
+
+    @Test
+    void refund_above_corrected_amount_waits_for_increase() {
+        register();
+        long job = accepted("waits", 3_000);
+
+        correct(2_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+
+        register();
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void cannot_take_another_callers_payment_by_charge_id() {
+        register();
+        var stranger = new Caller("stranger");
+        registrations.register(new ValidPaymentRequest(stranger, id, at(wrongId), euros(10_000)));
+
+        assertRejectedWhole(
+                () -> registrations.correct(new ValidPaymentRequest(stranger, id, at(charge), euros(99_999))),
+                PAYMENT_CONFLICT,
+                "another caller");
+    }
+
+    @Test
+    void unregistered_payment_cannot_be_corrected() {
+        assertRejectedWhole(() -> correct(10_000), RejectionCode.PAYMENT_UNKNOWN, "register it first");
+        assertThat(store.payments.find(SHOP, id)).isEmpty();
+    }
+
+    @Test
+    void refund_requested_by_provider_id_ignores_id_correction() {
+        String wrong = key("wrong");
+        registrations.register(payment(wrong, euros(10_000)));
+        assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))
+                .isInstanceOf(IntakeResult.Accepted.class);
+
+        assertRejectedWhole(
+                () -> correct(10_000),
+                RejectionCode.PAYMENT_CONFLICT,
+                "was requested with the old provider_payment_id");
+    }
+}

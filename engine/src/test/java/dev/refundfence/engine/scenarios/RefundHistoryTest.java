@@ -1,0 +1,485 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.refund.RejectionCode.HISTORY_INVALID;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.engine.Concurrently;
+import dev.refundfence.engine.intake.RegistrationResult;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.scenarios.DashboardProvider.Refund;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The earlier refunds of a registration count, are seen by the shop, and are never paid again under their keys. */
+@Tag("service")
+@Tag("slow")
+class RefundHistoryTest extends PaymentWithAPast {
+
+    private static final Instant LONG_AGO = Instant.parse("2020-06-03T12:00:00Z");
+
+    private final Refund old = provider.make(null, 3_000);
+    private final EarlierRefund whole = new EarlierRefund(3_000, LONG_AGO, old.id, key("old"));
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void replayed_key_returns_old_refund_without_paying(boolean readable) {
+        isReadable = readable;
+        register(whole);
+
+        assertIsAnsweredAsPaid(ask("old", 3_000));
+        assertThat(ask("old", 2_500)).isInstanceOf(IntakeResult.Conflict.class);
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void request_may_declare_its_own_key_as_history() {
+        assertIsAnsweredAsPaid(ask("old", 3_000, payment(charge, null, whole)));
+    }
+
+    private static void assertIsAnsweredAsPaid(IntakeResult answer) {
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        IntakeResult.AlreadyAccepted.class,
+                        repeat -> assertThat(repeat.refund().state()).isEqualTo(RefundState.SUCCEEDED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void equal_refund_under_new_key_needs_no_review(boolean hasKey) {
+        register(hasKey ? whole : new EarlierRefund(3_000, null, null, null));
+
+        assertThat(work(accepted("new", 3_000))).isEqualTo("succeeded");
+        assertThat(books.cases()).isEmpty();
+        assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
+    }
+
+    @Test
+    void repeated_declaration_and_webhook_count_refund_once() {
+        isReadable = false;
+        register(whole);
+        webhook(old);
+
+        assertThat(register(whole)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void shorter_history_does_not_remove_declared_refunds() {
+        register(whole);
+        register();
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void late_declaration_with_key_ends_duplicate_review() {
+        register();
+        long job = accepted("new", 3_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+
+        register(whole);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void late_declaration_without_key_does_not_clear_duplicate() {
+        isReadable = false;
+        register();
+        long job = accepted("new", 3_000);
+
+        register(new EarlierRefund(3_000, LONG_AGO, old.id, null));
+
+        assertThat(work(job)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void key_requested_in_both_systems_is_not_sent() {
+        isReadable = false;
+        register();
+        long job = accepted("old", 3_000);
+
+        register(whole);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void key_already_paid_with_different_amount_is_not_sent(boolean readable) {
+        isReadable = readable;
+        old.madeBy = LONG_AGO;
+        register();
+        long job = accepted("old", 2_500);
+
+        register(whole);
+        webhook(old);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void declared_key_stops_send_despite_both_owed_decision() {
+        register();
+        long job = accepted("old", 3_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
+
+        register(whole);
+
+        String state = work(job);
+        assertThat(provider.refunds).containsExactly(old);
+        assertThat(state).isEqualTo("manual_review");
+    }
+
+    @Test
+    void match_by_amount_and_date_does_not_end_a_review() {
+        isReadable = false;
+        register();
+        long job = accepted("paid-in-the-dashboard", 3_000);
+        Refund byHand = provider.make(null, 3_000);
+        byHand.madeBy = LONG_AGO.plusSeconds(3_600);
+        webhook(byHand);
+        assertThat(work(job)).isEqualTo("manual_review");
+
+        // The export is older than the dashboard's refund, and the old refund is older than our webhooks.
+        assertIsInvalid("[0].provider_refund_id is required", new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        register(whole);
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(1_000);
+        String state = work(job);
+        assertThat(provider.refunds).containsExactly(old, byHand);
+        assertThat(state).isEqualTo("manual_review");
+    }
+
+    @Test
+    void amount_and_date_match_does_not_clear_possible_duplicate() {
+        isReadable = false;
+        register();
+        store.cancels.cancel(store.rows.key(accepted("cancelled", 3_000)));
+        Refund byHand = provider.make(null, 3_000);
+        byHand.madeBy = LONG_AGO.plusSeconds(3_600);
+        webhook(byHand);
+
+        assertIsInvalid("[0].provider_refund_id is required", new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+
+        assertThat(work(accepted("asked-again", 3_000))).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void declaring_key_stops_its_waiting_refund() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, old.id, null));
+        long job = accepted("old", 3_000);
+
+        register(whole);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void declaration_keeps_reservation_of_refund_being_sent() {
+        isReadable = false;
+        register();
+        long job = accepted("old", 3_000);
+        duringSend = () -> {
+            register(whole);
+            assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
+        };
+
+        work(job);
+
+        assertThat(sentTo).hasSize(1);
+    }
+
+    @Test
+    void old_systems_failure_does_not_fail_our_refund() {
+        isReadable = false;
+        register();
+        long job = accepted("old", 3_000);
+        register(whole);
+
+        old.status = ReportedRefund.Status.FAILED;
+        webhook(old);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void key_paid_by_both_systems_opens_case() {
+        isReadable = false;
+        register();
+        work(accepted("old", 3_000));
+
+        register(whole);
+
+        assertThat(books.cases()).singleElement().asString().contains("paid_twice");
+    }
+
+    @Test
+    void old_refund_is_not_mistaken_for_our_returned_refund() {
+        isReadable = false;
+        register();
+        work(accepted("old", 3_000));
+        Refund ours = provider.refunds.getLast();
+        ours.status = ReportedRefund.Status.FAILED;
+        webhook(ours);
+
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void returned_old_refund_frees_balance_despite_redeclaration() {
+        isReadable = false;
+        register(whole);
+        old.status = ReportedRefund.Status.FAILED;
+        webhook(old);
+
+        assertThat(register(whole)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    @Test
+    void rejects_history_above_captured_amount() {
+        isReadable = false;
+
+        assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null));
+    }
+
+    @Test
+    void rejects_refund_unknown_to_provider() {
+        assertIsInvalid("[1]: the provider lists no such", whole, new EarlierRefund(500, null, null, null));
+    }
+
+    @Test
+    void rejects_amount_that_differs_from_providers() {
+        assertIsInvalid("[0].amount_minor", new EarlierRefund(2_500, null, old.id, null));
+    }
+
+    @Test
+    void rejects_failed_refund() {
+        old.status = ReportedRefund.Status.FAILED;
+
+        assertIsInvalid("this refund was not paid", whole);
+    }
+
+    @Test
+    void rejects_future_date() {
+        var future = Instant.parse("2999-01-01T00:00:00Z");
+
+        assertIsInvalid("[0].refunded_at", new EarlierRefund(3_000, future, old.id, null));
+    }
+
+    @Test
+    void rejects_refund_or_key_of_another_payment() {
+        isReadable = false;
+        registrations.register(
+                new ValidPaymentRequest(SHOP, key("other"), at(key("other")), euros(10_000), List.of(whole)));
+
+        assertIsInvalid("a refund of another payment", new EarlierRefund(3_000, null, old.id, null));
+        assertIsInvalid("cannot be used for two payments", new EarlierRefund(3_000, null, null, key("old")));
+    }
+
+    @Test
+    void declared_refund_cannot_change_key_or_amount() {
+        isReadable = false;
+        register(whole);
+
+        assertIsInvalid("has the key", new EarlierRefund(3_000, null, old.id, key("renamed")));
+        assertIsInvalid("cannot change", new EarlierRefund(2_500, null, null, key("old")));
+    }
+
+    @Test
+    void rejected_history_does_not_raise_captured_amount() {
+        registrations.register(payment(id, euros(4_000)));
+
+        assertIsInvalid("lists no such", new EarlierRefund(500, null, null, null));
+    }
+
+    private void assertIsInvalid(String message, EarlierRefund... history) {
+        assertRejectedWhole(() -> register(history), HISTORY_INVALID, message);
+    }
+
+    @Test
+    void stores_nothing_until_provider_confirms_history() {
+        isDown = true;
+
+        assertRejectedWhole(() -> register(whole), RejectionCode.PROVIDER_UNAVAILABLE, "retry the same request");
+    }
+
+    @Test
+    void another_caller_cannot_access_payment_by_charge_id() {
+        register();
+        var theirs = new ValidPaymentRequest(new Caller("stranger"), charge, at(charge), euros(99_999), List.of(whole));
+
+        assertRejectedWhole(() -> registrations.register(theirs), RejectionCode.PAYMENT_CONFLICT, "another caller");
+        assertRejectedWhole(
+                () -> registrations.findOrRegister(theirs, new OperationKey("theirs")),
+                RejectionCode.PAYMENT_CONFLICT,
+                "another caller");
+        assertThat(ask("theirs", 100, new ValidPaymentRequest(theirs.caller(), charge, at(charge), null)))
+                .isInstanceOf(IntakeResult.Rejected.class);
+    }
+
+    @Test
+    void payment_id_and_charge_id_share_one_balance() {
+        register(whole);
+
+        assertThat(ask("by-charge", 2_500, new ValidPaymentRequest(SHOP, charge, at(charge), null)))
+                .isInstanceOf(IntakeResult.Accepted.class);
+        assertThat(books.balance().refundableMinor()).isEqualTo(4_500);
+    }
+
+    @Test
+    void concurrent_registrations_count_unidentified_refund_once() {
+        isReadable = false;
+
+        List<RegistrationResult> answers =
+                Concurrently.run(Collections.nCopies(4, () -> register(new EarlierRefund(3_000, null, null, null))));
+
+        assertThat(answers)
+                .filteredOn(RegistrationResult.Registered.class::isInstance)
+                .hasSize(1);
+        assertThat(answers)
+                .filteredOn(RegistrationResult.AlreadyRegistered.class::isInstance)
+                .hasSize(3);
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void registration_losing_race_to_another_caller_is_rejected() {
+        var stranger = new Caller("stranger");
+        duringRead = () -> registrations.register(new ValidPaymentRequest(stranger, id, at(id), euros(10_000)));
+
+        assertThat(register(whole)).isInstanceOf(RegistrationResult.Rejected.class);
+        assertThat(store.payments.find(SHOP, id)).isEmpty();
+        assertThat(store.payments.find(stranger, id).orElseThrow().refundableMinor())
+                .isEqualTo(10_000);
+    }
+
+    @Test
+    void unverifiable_refund_needs_id_or_old_date() {
+        isReadable = false;
+        assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, null, null, key("new")));
+        assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, Instant.now(), null, key("new")));
+
+        var carried = payment(id, euros(10_000), new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        assertThat(ask("old", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
+        registrations.register(carried);
+        assertIsAnsweredAsPaid(ask("old", 3_000, carried));
+    }
+
+    @Test
+    void unsent_refund_declared_as_history_is_still_paid() {
+        isReadable = false;
+        register();
+        long job = accepted("new", 2_000);
+        var row = new EarlierRefund(2_000, null, null, key("new"));
+
+        assertIsInvalid("nothing shows", row);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+        assertThat(register(row)).isInstanceOf(RegistrationResult.AlreadyRegistered.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void manual_payout_counts_separately_from_equal_provider_refund(boolean hasKey) {
+        var transfer = new EarlierRefund(3_000, null, null, hasKey ? key("transfer") : null, true);
+        register(transfer);
+        register(transfer, whole);
+
+        assertThat(work(accepted("new", 3_000))).isEqualTo("succeeded");
+        assertThat(books.cases()).isEmpty();
+        assertThat(books.balance().refundableMinor()).isEqualTo(1_000);
+    }
+
+    @Test
+    void failed_refund_paid_manually_is_not_paid_again() {
+        old.status = ReportedRefund.Status.FAILED;
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
+
+        assertIsAnsweredAsPaid(ask("old", 3_000));
+        assertThat(work(accepted("new", 7_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void accepts_pending_refund_as_history() {
+        old.status = ReportedRefund.Status.PENDING;
+        register(whole);
+
+        assertThat(work(accepted("new", 3_000))).isEqualTo("succeeded");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void declared_manual_payout_stops_waiting_refund() {
+        register(whole);
+        long job = accepted("new", 2_000);
+        register(whole, new EarlierRefund(2_000, null, null, key("new"), true));
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void refund_redeclared_as_manual_payout_counts_once() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void rejects_manual_payouts_above_captured_amount() {
+        assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null, true));
+    }
+
+    @Test
+    void rejects_self_declared_request_despite_equal_provider_refund() {
+        var carried = payment(id, euros(10_000), new EarlierRefund(3_000, null, null, key("new")));
+
+        assertThat(ask("new", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
+    }
+
+    @Test
+    void refund_and_replacement_payout_both_count_until_refund_fails() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, old.id, key("old")));
+
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void keyless_refund_is_not_recounted_as_manual_payout() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, null, null));
+
+        assertIsInvalid("declared before", new EarlierRefund(3_000, LONG_AGO, null, null, true));
+    }
+}

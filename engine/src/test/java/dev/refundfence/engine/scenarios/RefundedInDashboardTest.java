@@ -1,0 +1,211 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.Response;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Support pays one of our refunds in the dashboard, so the gate has not seen it. */
+@Tag("service")
+@Tag("slow")
+class RefundedInDashboardTest extends ReadablePayment {
+
+    @Test
+    void read_before_resend_finds_dashboard_refund_with_same_key() {
+        rejection = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
+        long job = books.accept(3_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        store.rows.backdateSends(job, "2 HOUR");
+        assertThat(books.resolve(job, Resolution.SEND_AGAIN, Details.NONE))
+                .isInstanceOf(ResolutionResult.Applied.class);
+
+        turn(job);
+        books.lookUp();
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void read_finds_second_refund_under_pending_refunds_key() {
+        pends = true;
+        long job = books.accept(3_000);
+        turn(job);
+        provider.make(store.rows.job(job).getProviderKey(), 3_000);
+
+        hint(6_000);
+        books.lookUp();
+
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void recording_different_amount_waits_for_unconfirmed_send() {
+        rejection = new ProviderOutcome.Unknown("timed out");
+        long job = books.accept(3_000);
+        turn(job);
+        var byHand = provider.make(store.rows.job(job).getProviderKey(), 2_000);
+        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
+        books.lookUp();
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'amount_mismatch', next_run_at = NULL WHERE id = "
+                        + job);
+
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(byHand.id, 2_000L)))
+                .isInstanceOfSatisfying(
+                        ResolutionResult.Rejected.class,
+                        rejected -> assertThat(rejected.obstacle()).isEqualTo(ResolutionResult.Obstacle.TOO_EARLY));
+    }
+
+    @Test
+    void matching_total_triggers_read_while_refund_is_pending() {
+        pends = true;
+        turn(books.accept(3_000));
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(null, 3_000);
+
+        hint(3_000);
+        books.lookUp();
+
+        assertThat(books.balance().externalMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void returned_dashboard_refund_triggers_read_that_finds_replacement() {
+        refundInDashboard();
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(null, 3_000);
+
+        books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @Test
+    void late_report_of_dashboard_refund_opens_paid_twice_case() {
+        payByHand(books.accept(3_000), 3_000);
+        assertThat(books.cases()).isEmpty();
+
+        refundInDashboard();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void unapproved_operator_request_is_checked_for_duplicates() {
+        turn(books.accept(3_000));
+        var asked = (IntakeResult.Accepted)
+                store.refundIntake.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
+        long job = asked.refund().jobId();
+        putInReview(job);
+
+        assertTransferIsRejected(job, ResolutionResult.Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void case_for_overstated_amount_cannot_be_accepted() {
+        long job = books.accept(3_000);
+        var small = provider.make(null, 2_000);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(small.id, null));
+        books.lookUp();
+
+        proposeToAcceptCases();
+
+        assertThat(books.cases()).containsExactly("recorded_refund_mismatch");
+    }
+
+    @Test
+    void confirming_refund_from_settlement_file_needs_approval() {
+        rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
+        long job = books.accept(3_000);
+        turn(job);
+        String key = store.rows.job(job).getProviderKey();
+        books.inbox.store(
+                StoreFixture.LEDGER,
+                provider.name,
+                new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
+        confirm(OutflowKind.REFUND);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
+
+        assertThat(books.resolutions.propose(
+                        store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("other", null)),
+                        Resolutions.DecisionMode.SINGLE))
+                .isInstanceOf(ResolutionResult.AwaitingApproval.class);
+    }
+
+    @Test
+    void mistyped_refund_id_moves_to_its_own_payment() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        String other = "other-" + provider.name;
+        new PaymentIntake(books.transactions)
+                .register(new Payment(
+                        StoreFixture.SHOP,
+                        other,
+                        new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other),
+                        THIRTY));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(other, null));
+
+        var told = new ReportedRefund(other, List.of(other), new Money(2_000, "EUR"), Status.SUCCEEDED);
+        books.tell(new ProviderEvent(
+                other,
+                new ProviderEvent.RefundRef(null, other),
+                send -> told.outcome(),
+                new Response("succeeded", told.amount(), "{}"),
+                told));
+
+        assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().externalMinor())
+                .isEqualTo(2_000);
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void linked_dashboard_refund_is_polled() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        books.resolve(
+                job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
+
+        provider.refunds.getFirst().status = Status.FAILED;
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    private DashboardProvider.Refund payByHand(long job, long minor) {
+        var made = provider.make(store.rows.job(job).getProviderKey(), minor);
+        books.tell(provider.event(made, DashboardProvider.Form.FULL));
+        books.lookUp();
+        turn(job);
+        return made;
+    }
+}

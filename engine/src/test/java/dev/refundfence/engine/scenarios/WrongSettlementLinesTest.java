@@ -1,0 +1,159 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionResult;
+import dev.refundfence.engine.settlement.SettlementFile;
+import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SettlementLine;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A true line says that 30.00 has left the payment {@code late}. Nothing that a wrong line or booking says may hide that. */
+@Tag("service")
+@Tag("slow")
+class WrongSettlementLinesTest extends ReadablePayment {
+    private final String late = "late-" + provider.name;
+    private final String id = "re-" + provider.name;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void conflicting_lines_trigger_read_at_registration(boolean trueLineFirst) {
+        String wrong = "wrong-" + provider.name;
+        books.importLine(line(trueLineFirst ? late : wrong, Status.SUCCEEDED));
+        books.importLine(line(trueLineFirst ? wrong : late, Status.SUCCEEDED));
+
+        register(late);
+        register(wrong);
+
+        assertThat(waitedFor(trueLineFirst ? wrong : late)).containsExactly("refund");
+        assertThat(waitedFor(trueLineFirst ? late : wrong)).containsExactly("read");
+    }
+
+    @Test
+    void refund_filed_under_other_payment_triggers_read_at_registration() {
+        books.importLine(line(provider.name, Status.SUCCEEDED));
+        books.importLine(line(late, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void wrong_failure_line_does_not_hide_later_correct_line() {
+        books.importLine(line(late, Status.FAILED));
+        books.importLine(line(late, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(waitedFor(late)).containsExactly("refund");
+    }
+
+    @Test
+    void report_with_only_charge_id_keeps_payment_id() {
+        books.importLine(line(late, Status.SUCCEEDED));
+        books.importLine(new ReportedRefund(id, List.of("charge-" + late), THIRTY, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(outside(late)).isEqualTo(3_000);
+    }
+
+    @Test
+    void payment_is_read_if_operators_misassigned_its_refund() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        register(late);
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))
+                .isInstanceOf(ResolutionResult.Applied.class);
+
+        var files = new SettlementFiles(books.transactions);
+        SettlementFile file = files.beginUpload(
+                new SettlementFile.Content(
+                        LEDGER, provider.name, "0".repeat(64), "plain", "day.csv", 1, null, null, null, null),
+                "ann");
+        files.addLines(
+                file.id(),
+                0,
+                List.of(new SettlementLine(
+                        1, null, id, THIRTY, SettlementLine.Status.SUCCEEDED, List.of(late), "", false, null)));
+        files.markStored(file.id());
+        files.compareAndStoreEvidence(file);
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void one_wrong_id_triggers_read_at_registration() {
+        books.importLine(line(late, Status.SUCCEEDED));
+        books.importLine(
+                new ReportedRefund(id, List.of("wrong-" + provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void payment_is_read_if_line_misassigned_its_charge() {
+        register(late);
+        books.importLine(new ReportedRefund(id, List.of(provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
+
+        books.importLine(line(late, Status.SUCCEEDED));
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void conflicting_line_is_not_counted_while_awaiting_read() {
+        books.importLine(line(provider.name, Status.SUCCEEDED));
+        books.importLine(line(late, Status.SUCCEEDED));
+        register(late);
+        assertThat(outside(late)).isZero();
+
+        books.lookUp();
+
+        assertThat(waitedFor(late)).isEmpty();
+    }
+
+    private long outside(String payment) {
+        return books.transactions.read(sql -> sql.fetchValue(PAYMENTS.EXTERNAL_MINOR, PAYMENTS.PAYMENT_ID.eq(payment)));
+    }
+
+    private ReportedRefund line(String payment, Status status) {
+        return new ReportedRefund(id, List.of(payment, "charge-" + payment), THIRTY, status);
+    }
+
+    private void register(String payment) {
+        store.paymentIntake.register(new Payment(
+                SHOP,
+                payment,
+                new Payment.ProviderRef(LEDGER, provider.name, payment),
+                new Money(OnePayment.CAPTURED, "EUR")));
+    }
+
+    /** What stops the payment's sends until a call, which is due, has answered: the kinds of its outflows, and a read. */
+    private List<String> waitedFor(String payment) {
+        return books.transactions.read(sql -> sql.fetch(
+                        "SELECT kind FROM outflows WHERE payment_id = ? AND state = 'reported' AND next_lookup_at IS NOT NULL"
+                                + " UNION ALL SELECT 'read' FROM payments JOIN read_requests USING (provider, provider_account, provider_payment_id)"
+                                + " WHERE payment_id = ? AND read_due_at IS NOT NULL",
+                        payment,
+                        payment)
+                .getValues(0, String.class));
+    }
+}
