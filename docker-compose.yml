@@ -1,9 +1,9 @@
-# The stack in containers, for trying it on your own machine (docs/how-to/compose.md):
+# Runs Refund Fence in containers, for trying it on your own machine (docs/how-to/compose.md):
 #   deploy/make-secrets
 #   docker compose up --wait
-# With `--profile watch` also Prometheus and Grafana, for metrics and alerts (docs/reference/metrics.md).
+# Add `--profile watch` to also start Prometheus and Grafana, for metrics and alerts (docs/reference/metrics.md).
 # `./refunds up` uses the database and Temporal of this file if Docker is available.
-# Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
+# Ports, variables and settings match `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence
 
 services:
@@ -28,7 +28,7 @@ services:
       - database:/var/lib/mysql
       - ./deploy/schemas.sh:/docker-entrypoint-initdb.d/schemas.sh:ro
     healthcheck:
-      # Over TCP: while it makes its data folder the server answers on the socket only.
+      # Ping over TCP, because during initialization the server already responds on its socket.
       test: ["CMD-SHELL", "mysqladmin ping -h 127.0.0.1 -u root -p$$MYSQL_ROOT_PASSWORD"]
       interval: 2s
       timeout: 5s
@@ -56,7 +56,7 @@ services:
       - --dynamic-config-value=history.transferProcessorMaxPollRPS=2000
       - --dynamic-config-value=matching.numTaskqueueReadPartitions=1
       - --dynamic-config-value=matching.numTaskqueueWritePartitions=1
-    # The image's own user may not write to a volume that Docker makes.
+    # The image's own user cannot write to a volume that Docker creates.
     user: root
     ports:
       - "127.0.0.1:${STACK_TEMPORAL_PORT:-7233}:7233"
@@ -123,14 +123,14 @@ services:
   application:
     build: *refunds-build
     command: [serve]
-    # It finishes its calls in flight within 27 seconds; Docker would kill it after 10.
+    # The application needs up to 27 seconds to finish calls in flight. By default, Docker kills it after 10.
     stop_grace_period: 30s
-    # Further settings, such as a provider's key. They come from the file only, never from the shell.
+    # Put extra settings, such as a provider's API key, in .env. They are not read from your shell.
     env_file:
       - path: .env
         required: false
     environment:
-      # That file also has secrets that the application must not get.
+      # Clear the secrets in .env that the application must not see.
       STACK_DATABASE_PASSWORD: ""
       STACK_MIGRATION_DB_PASSWORD: ""
       STACK_LEDGER_DB_PASSWORD: ""
@@ -144,12 +144,12 @@ services:
       REFUNDS_PROVIDERS_LEDGER_BASE_URL: http://ledger:8090
       REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
       REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
-      # `. deploy/caller.env` loads this caller's secret and bearer key into a shell.
-      # Whoever can reach this Temporal server may request refunds, without a signature.
+      # Anyone who can reach this Temporal server can request refunds without a signature.
       REFUNDS_WORKFLOW_AUTHENTICATION: namespace
+      # `. deploy/caller.env` loads this caller's secret and bearer key into your shell.
       REFUNDS_CALLERS_SHOP_SECRETS_0: ${STACK_CALLER_SECRET:?run deploy/make-secrets}
       REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0: ${STACK_BEARER_KEY_HASH:?run deploy/make-secrets}
-      # For the review commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.
+      # For operator commands, set REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD to STACK_OPERATOR_PASSWORD from .env.
       REFUNDS_OPERATORS_0_NAME: operator
       REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:?run deploy/make-secrets}"
       REFUNDS_OPERATORS_0_ROLES_0: reviewer

@@ -1,5 +1,5 @@
 # Builds from a clean clone:  docker build -f deploy/Dockerfile -t refund-fence .
-# With --build-arg JAR=ledger/target/ledger-exec.jar it is the image of the ledger. It uses nothing that needs BuildKit.
+# With --build-arg JAR=ledger/target/ledger-exec.jar it builds the ledger's image instead. BuildKit is not required.
 FROM maven:3.9.16-eclipse-temurin-21@sha256:8f6ac126f7810bb5549c4cd122d2bf0e9cda5bdeb0838aa928f09e779fd8bef8 AS build
 WORKDIR /source
 COPY . .
@@ -8,7 +8,7 @@ RUN mvn --batch-mode --no-transfer-progress -Dquick --projects src,ledger --also
 FROM eclipse-temurin:25.0.5.1_2-jre-noble@sha256:2ec98aa522c472deadfd2b7c5b39bca680e33ef522a53a72f10789bdf89a6bb5
 ARG JAR=src/target/refunds-exec.jar
 COPY --from=build /source/${JAR} /app.jar
-# By number, because the kubelet cannot tell that a name is not root. It writes only to /tmp.
+# A numeric user, because the kubelet cannot verify that a named user is not root. The application writes only to /tmp.
 USER 10001:10001
-# Huge pages save about 5 % of the processor time. Without -Xlog, a host that lacks them would cause a warning among the JSON logs.
+# Huge pages save about 5 % of the processor time. Without -Xlog, a host without them prints a warning into the JSON logs.
 ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "-XX:MaxRAMPercentage=60", "-XX:+UseTransparentHugePages", "-Xlog:pagesize=off", "-jar", "/app.jar"]

@@ -1,6 +1,6 @@
 # Scrapes the application's metrics (docs/reference/metrics.md).
 global:
-  # Twice as often as the application counts open refunds.
+  # About half of the 15 seconds between the application's updates of its gauges.
   scrape_interval: 7s
   evaluation_interval: 15s
 
@@ -13,7 +13,7 @@ scrape_configs:
     static_configs:
       - targets: ["application:8081"]
 
-# Prometheus only raises alerts. To have them delivered, run an Alertmanager, and name it here:
+# Prometheus only raises alerts. To have them delivered, run an Alertmanager and add it here:
 # alerting:
 #   alertmanagers:
 #     - static_configs:

@@ -1,28 +1,28 @@
-# docs/how-to/deploy.md has an example. No value of this file is a secret. values.schema.json rejects any value that is not listed here.
+# See docs/how-to/deploy.md for an example. Do not put secrets in this file. values.schema.json rejects any value that is not listed here.
 
 image:
   # Required. No image is published: build deploy/Dockerfile and push it to your registry.
   repository: ""
-  # Required, and new for each build: otherwise an upgrade would migrate the tables and keep the old pods.
-  # Quote it: YAML reads 0123456, 12345e2 and 1.0 as other numbers before the chart sees them. It may end in @sha256:DIGEST.
+  # Required. Use a new tag for each build; otherwise an upgrade would migrate the tables and keep the old pods.
+  # Quote the tag, because YAML reads values such as 0123456, 12345e2 and 1.0 as numbers. The tag may end in @sha256:DIGEST.
   tag: ""
   pullPolicy: IfNotPresent
-# Like [{name: my-registry}].
+# For example, [{name: my-registry}].
 imagePullSecrets: []
 
 nameOverride: ""
 fullnameOverride: ""
 
-# Each pod takes its own database connections: see "Scaling" in docs/how-to/deploy.md.
+# Each pod uses 43 database connections.
 replicaCount: 2
 
 database:
-  # Required, like jdbc:mysql://mysql-router:6446/refunds. One host, which always leads to the primary.
+  # Required, such as jdbc:mysql://mysql-router:6446/refunds. Use a single host that always points to the primary.
   url: ""
   user: refunds_app
 
 temporal:
-  # Required, like temporal-frontend:7233.
+  # Required, such as temporal-frontend:7233.
   address: ""
   namespace: default
 
@@ -36,17 +36,17 @@ secret: ""
 # Any other settings, as in an application.yml (docs/reference/settings.md). The application validates them when it starts.
 settings: {}
 
-# Such as /refunds, if the application shares its host name. It is put before each ingress path, and the ingress must not strip it.
+# A path prefix such as /refunds, if the application shares its host name. It is added to each ingress path. The ingress must not strip it.
 subPath: ""
 
 # The job that migrates the database before each install and upgrade.
 migration:
   user: refunds_migrate
-  # Required: a Secret whose key "password" is that user's. Only the migration job gets it.
+  # Required: a Secret with the migration user's password under the key "password". Only the migration job gets it.
   secret: ""
   # An existing service account for the job. If empty, the job uses the application's, or a copy named NAME-migration if the chart creates it.
   serviceAccountName: ""
-  # Any value of the section "Pods" may be repeated here. For the job it replaces the application's value. Example:
+  # To override any value from the "Pods" section for the job only, repeat it here. Example:
   # resources: {requests: {cpu: 250m, memory: 512Mi}}
 
 serviceAccount:
@@ -57,7 +57,7 @@ serviceAccount:
   # The application never calls the Kubernetes API.
   automount: false
 
-# Never includes the management port, which has no login.
+# The Service never exposes the management port, which has no authentication.
 service:
   type: ClusterIP
   port: 8080
@@ -97,7 +97,7 @@ networkPolicy:
   httpFrom: []
   # The peers that may reach the management port. Required with a ServiceMonitor. The kubelet's probes need no entry.
   managementFrom: []
-  # NetworkPolicy egress rules. The default allows everything, because a policy cannot name a provider's host. DNS is always allowed.
+  # NetworkPolicy egress rules. The default allows everything, because a policy cannot match a provider by host name. DNS is always allowed.
   egress: [{}]
 
 podDisruptionBudget:
@@ -111,7 +111,7 @@ startupProbe:
   periodSeconds: 3
   failureThreshold: 60
 # Liveness fails if a background task hangs or keeps crashing (docs/how-to/operate.md).
-# It does not depend on MySQL or Temporal: a restart would lose the providers' responses that wait for the database.
+# Liveness ignores MySQL and Temporal, because a restart would lose provider responses that are not yet saved.
 livenessProbe:
   httpGet: {path: /actuator/health/liveness, port: management}
   timeoutSeconds: 5
@@ -143,7 +143,7 @@ resources:
   requests: {cpu: "1", memory: 1Gi}
   limits: {memory: 1Gi}
 
-# The size limit of /tmp. Two settlement files of 1 GiB each and four files of refunds of 256 MiB each may be imported at once.
+# The size limit of /tmp, enough to import two 1 GiB settlement files and four 256 MiB refund files concurrently.
 tmpSize: 3500Mi
 
 nodeSelector: {}
@@ -154,7 +154,7 @@ topologySpreadConstraints:
   - {topologyKey: kubernetes.io/hostname, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}
 priorityClassName: ""
 
-# Added to the chart's own, for example for certificates or OpenTelemetry.
+# Added to the entries that the chart defines, for example for certificates or OpenTelemetry.
 env: []
 envFrom: []
 volumes: []

@@ -1,4 +1,4 @@
-# Defaults of the application. Every key can be set from outside, as everywhere in Spring: REFUNDS_LEASE=20s, SERVER_PORT=8180, …
+# The application's defaults. Override any key in the usual Spring Boot ways: REFUNDS_LEASE=20s, SERVER_PORT=8180, …
 # The keys are described in docs/reference/settings.md.
 spring:
   application:
@@ -24,9 +24,9 @@ spring:
     default-property-inclusion: non_null
   mvc.formcontent.filter.enabled: false
   servlet.multipart.enabled: false
-  # No static files but the desk's: a path that no controller serves is a 404.
+  # Only the desk serves static files. Any other path without a controller returns 404.
   web.resources.add-mappings: false
-  # The webjars locator would turn it on, and with it a filter that rewrites the pages' links.
+  # The webjars locator would enable the resource chain, which adds a filter that rewrites links.
   web.resources.chain.enabled: false
   thymeleaf:
     prefix: classpath:/desk/templates/
@@ -38,33 +38,33 @@ server:
   shutdown: graceful
   # By default on Kubernetes, Boot trusts X-Forwarded-* from every private address.
   forward-headers-strategy: none
-  # A body is read before its sender is authenticated. This many of maximum size fit into half of a 512 MiB heap.
+  # Request bodies are read before authentication. This many bodies of the maximum size fit into half of a 512 MiB heap.
   tomcat.max-connections: 1000
-  # Longer than the 60 s of nginx and AWS's load balancer, which answer 502 if we close a connection just as they use it again.
+  # Longer than the 60 s idle timeout of nginx and AWS load balancers, which return 502 if we close a connection as they reuse it.
   tomcat.keep-alive-timeout: 75s
   # An authenticating proxy's tokens and cookies exceed the default of 8 KB. HeaderLimitFilter limits the headers that we parse.
   max-http-request-header-size: 64KB
 
 springdoc:
-  # The operator API's document, behind the operators' login. CallersDocument serves the callers' at /v3/api-docs.
+  # The operator API's OpenAPI document, which requires a login. The callers' API document is served separately, at /v3/api-docs.
   api-docs.path: /operator/v1/api-docs
   auto-tag-classes: false
   default-produces-media-type: application/json
   # ApiDocumentCustomizer describes the errors.
   override-with-generic-response: false
-  # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
+  # Otherwise each new Accept-Language value caches another copy of the document, until the heap is full.
   allowed-locales: en
   # So that the documents can be compared with those in docs/reference.
   writer-with-order-by-keys: true
   writer-with-default-pretty-printer: true
 
 management:
-  # It would tell the exact version to anybody who reaches that port.
+  # Do not reveal the exact version to anyone who can reach the management port.
   info.build.enabled: false
   observations.enable:
-    # Else every request is timed again in each security filter.
+    # Otherwise every request is timed again in each security filter.
     spring.security: false
-    # Else each run of a background task is a trace.
+    # Otherwise each run of a background task creates a trace.
     tasks.scheduled: false
   metrics.distribution.slo:
     refund.provider.calls: 50ms,100ms,250ms,500ms,1s,2s,5s,10s,30s,60s
@@ -72,7 +72,7 @@ management:
   tracing:
     sampling.probability: 1.0
     propagation.type: w3c
-    # A caller's baggage may be personal, and would be copied into the workflow's history.
+    # A caller's trace baggage may contain personal data, and would be copied into the workflow's history.
     baggage.enabled: false
   # OTEL_EXPORTER_OTLP_ENDPOINT is meant for traces only.
   logging.export.otlp.enabled: false
@@ -104,8 +104,8 @@ logging:
       console: logstash
   level:
     root: warn
-    # After a rejected start it only logs a stack trace about the failed shutdown.
+    # After a failed startup, this logger only adds an irrelevant stack trace about the shutdown.
     org.springframework.boot.SpringApplication: error
-    # It repeats why a start failed.
+    # This logger repeats the startup error that the command line already prints.
     org.springframework.boot.web.server.servlet.context: error
     dev.refundfence: info

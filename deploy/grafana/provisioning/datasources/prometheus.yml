@@ -1,7 +1,7 @@
 apiVersion: 1
 datasources:
   - name: Prometheus
-    # The dashboard names its source by this.
+    # The dashboard refers to the data source by this ID.
     uid: prometheus
     type: prometheus
     url: http://prometheus:9090

@@ -35,8 +35,8 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 
 {{/* Helm reads an unquoted 1234567 as a float, and would print it as 1.234567e+06. */}}
 {{- define "refund-fence.image" -}}
-{{- $tag := required "image.tag must name one build" .Values.image.tag }}
-{{- required "image.repository must name your image" .Values.image.repository }}:{{ ternary (int64 $tag) $tag (kindIs "float64" $tag) }}
+{{- $tag := required "image.tag must be set to a tag that is unique to the build" .Values.image.tag }}
+{{- required "image.repository must be set to your image" .Values.image.repository }}:{{ ternary (int64 $tag) $tag (kindIs "float64" $tag) }}
 {{- end }}
 
 {{/* The fields that both pods' specs have. */}}
@@ -72,7 +72,7 @@ envFrom: {{- toYaml . | nindent 2 }}
 
 {{- define "refund-fence.env" -}}
 - name: REFUNDS_DB_URL
-  value: {{ required "database.url must be like jdbc:mysql://host:3306/schema" .Values.database.url | quote }}
+  value: {{ required "database.url must be a URL like jdbc:mysql://host:3306/schema" .Values.database.url | quote }}
 - name: REFUNDS_DB_USER
   value: {{ quote .Values.database.user }}
 {{- with .Values.env }}

@@ -7,7 +7,7 @@
 {{- $name := printf "%s-migration" (include "refund-fence.fullname" .) }}
 {{- $account := .Values.migration.serviceAccountName | default (include "refund-fence.serviceAccountName" .) }}
 
-{{- /* On the first install the job runs before the release's ServiceAccount and NetworkPolicy exist, so it has hooks of its own. */}}
+{{- /* On the first install the job runs before the release's ServiceAccount and NetworkPolicy exist, so hooks create copies for the job. */}}
 {{- if and .Values.serviceAccount.create (not .Values.migration.serviceAccountName) }}
 {{- $account = $name }}
 apiVersion: v1
@@ -39,7 +39,7 @@ spec:
   egress: {{- include "refund-fence.egress" . | nindent 4 }}
 ---
 {{- end }}
-# Runs before the application's pods are replaced. They never get the password that can change tables.
+# Runs before the application's pods are replaced. Those pods never get the password that can change tables.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,4 @@
-# Without the management port, which has no login.
+# This Service omits the management port, which has no authentication.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,5 +1,5 @@
 {{- if .Values.serviceMonitor.enabled }}
-# A Service of its own, so that service.type never publishes the management port.
+# A separate Service, so that service.type never publishes the management port.
 apiVersion: v1
 kind: Service
 metadata:

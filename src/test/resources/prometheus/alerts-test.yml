@@ -27,8 +27,8 @@ tests:
       - {series: 'refund_returned_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x500 6x100'}
       - {series: 'refund_batch_lines_unpaid{instance="a"}', values: '260x600'}
-      - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
-      - {series: 'refund_requests_total{instance="a",answer="signature_missing"}', values: '0x560 1x40'}
+      - {series: 'refund_requests_total{instance="a",result="daily_limit_exceeded"}', values: '0x560 1x40'}
+      - {series: 'refund_requests_total{instance="a",result="signature_missing"}', values: '0x560 1x40'}
       - {series: 'refund_calls_rejected_total{instance="a",why="request_invalid"}', values: '0x560 1x40'}
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
       - {series: 'refund_health_down{instance="a",component="settings"}', values: '1x600'}

@@ -36,7 +36,7 @@ final class DatabaseCheck {
                     "does not run this session in UTC");
             connection.rollback();
         } catch (SQLException failure) {
-            throw startFailure("does not answer: " + rootCauseSummary(failure), failure);
+            throw startFailure("is unreachable: " + rootCauseSummary(failure), failure);
         }
     }
 
@@ -64,7 +64,7 @@ final class DatabaseCheck {
             connection.rollback();
             if (matched != 1) {
                 throw startFailure(
-                        "counts changed rows instead of matched ones; is there a proxy in front of it?", null);
+                        "reports changed rows instead of matched rows; check the settings of any database proxy", null);
             }
         } catch (SQLException failure) {
             throw startFailure("rejects a write: " + rootCauseSummary(failure), failure);

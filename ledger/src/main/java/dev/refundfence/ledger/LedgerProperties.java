@@ -36,7 +36,7 @@ record LedgerProperties(
     /**
      * The settings of one application that calls the ledger.
      *
-     * @param secrets Required. The secret that the caller signs with, or two during a rotation. Each has at least 32 bytes.
+     * @param secrets Required. The secret that the caller signs requests with, at least 32 bytes long. List two secrets during a rotation.
      * @param webhook where to notify the caller of its refunds' results; null if not configured
      */
     record CallerSettings(
@@ -52,9 +52,9 @@ record LedgerProperties(
     /**
      * A caller's webhook.
      *
-     * @param url Where the caller's webhooks are sent. Without it, none are sent.
-     * @param secret Required with an address. It signs the webhooks: {@code whsec_} and the base64 of 24 to 64 random
-     *     bytes.
+     * @param url The URL that receives the caller's webhooks. If it is not set, no webhooks are sent.
+     * @param secret Required if the URL is set. The secret that signs the webhooks: {@code whsec_} followed by 24 to 64 random bytes in
+     *     base64.
      */
     record Hook(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
@@ -91,7 +91,7 @@ record LedgerProperties(
         List<String> errors = new ArrayList<>();
         Map<String, List<SigningSecret>> secrets = new TreeMap<>();
         if (callers.isEmpty()) {
-            errors.add("ledger.callers is empty, so nobody could call");
+            errors.add("ledger.callers is empty; configure at least one caller");
         }
         if (!signatureWindow.isPositive()) {
             errors.add("ledger.signature-window must be longer than zero, for example 300s");

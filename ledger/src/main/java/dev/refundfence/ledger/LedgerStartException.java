@@ -10,8 +10,8 @@ public final class LedgerStartException extends RuntimeException {
     static final String DATABASE_FIX =
             "Start MySQL 8.4 or newer (or MariaDB 11.4 or newer), or point the ledger at one:"
                     + " LEDGER_DB_URL=jdbc:mysql://host:port/schema, LEDGER_DB_USER, LEDGER_DB_PASSWORD.";
-    private static final String SETTINGS_FIX = "Give each caller a secret that it shares with the ledger, for a caller"
-            + " named shop: LEDGER_CALLERS_SHOP_SECRETS_0=$(openssl rand -hex 32). See docs/reference/settings.md.";
+    private static final String SETTINGS_FIX =
+            "Give each caller a secret that it shares with the ledger. For example, for a caller named shop: LEDGER_CALLERS_SHOP_SECRETS_0=$(openssl rand -hex 32). See docs/reference/settings.md.";
 
     /**
      * The exit status when the database is unreachable or unsuitable. {@code main} exits with it directly, because Spring's exit code
@@ -37,7 +37,7 @@ public final class LedgerStartException extends RuntimeException {
 
     static LedgerStartException invalidSettings(String errors) {
         return new LedgerStartException(
-                "The ledger's settings are wrong: " + errors, SETTINGS_FIX, EXIT_INVALID_SETTINGS, null);
+                "The ledger's settings are invalid: " + errors, SETTINGS_FIX, EXIT_INVALID_SETTINGS, null);
     }
 
     String suggestedFix() {

@@ -31,7 +31,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 class StartTest {
 
     @Test
-    void health_and_readiness_name_the_database_on_the_management_port() {
+    void health_and_readiness_report_database_status() {
         TestLedger ledger = TestLedger.shared();
         assertThat(health(ledger, "/actuator/health").text("status")).isEqualTo("UP");
         LedgerClient.Response readiness = health(ledger, "/actuator/health/readiness");
@@ -41,13 +41,13 @@ class StartTest {
     }
 
     @Test
-    void database_that_is_not_there_is_named_without_its_password() {
+    void unreachable_database_error_omits_password() {
         String url = "jdbc:mysql://root:hidden@127.0.0.1:9/books?password=hidden";
 
         assertThatThrownBy(new DatabaseCheck(new DriverManagerDataSource(url), url)::checkServer)
                 .isInstanceOf(LedgerStartException.class)
                 .hasMessage(
-                        "The ledger's database at jdbc:mysql://127.0.0.1:9/books does not answer: Connection refused");
+                        "The ledger's database at jdbc:mysql://127.0.0.1:9/books is unreachable: Connection refused");
     }
 
     /** Lets the first connection time out, as on a busy machine. */
@@ -64,7 +64,7 @@ class StartTest {
     }
 
     @Test
-    void database_that_answers_late_is_waited_for() {
+    void waits_for_slow_database() {
         try (TestLedger ledger = TestLedger.start(
                 DatabaseServer.shared().freshSchema(),
                 "--spring.datasource.hikari.data-source-properties.socketFactory=" + LateAtFirst.class.getName())) {
@@ -75,25 +75,25 @@ class StartTest {
     }
 
     @Test
-    void settings_by_which_nobody_or_anybody_could_call_are_rejected_all_at_once() {
+    void reports_all_invalid_caller_settings_together() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> check("--ledger.callers.shop.secrets="))
                 .isInstanceOf(LedgerStartException.class)
-                .hasMessageContaining("ledger.callers.shop.secrets must be one");
+                .hasMessageContaining("ledger.callers.shop.secrets must contain one");
         assertThatThrownBy(() -> TestLedger.start(
                         schema,
                         "--ledger.callers.shop.secrets=tooshort",
                         "--ledger.callers.Shop.secrets=" + "s".repeat(32),
                         "--ledger.signature-window=0s"))
                 .isInstanceOf(LedgerStartException.class)
-                .hasMessageContaining("at least 32 bytes, this one has 8")
+                .hasMessageContaining("at least 32 bytes, but has 8")
                 .hasMessageContaining("ledger.signature-window")
                 .hasMessageContaining("a-z 0-9 -")
                 .hasMessageNotContaining("tooshort");
     }
 
     @Test
-    void webhook_that_is_half_given_or_malformed_is_rejected_with_the_rest_and_without_its_secret() {
+    void invalid_webhook_settings_are_reported_without_secret() {
         assertThatThrownBy(() -> check(
                         "--ledger.callers.a.secrets=tooshort",
                         "--ledger.callers.a.webhook.url=http://shop/hook",
@@ -111,7 +111,7 @@ class StartTest {
     }
 
     @Test
-    void session_outside_read_committed_is_rejected() {
+    void requires_read_committed_isolation() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.transaction-isolation=TRANSACTION_REPEATABLE_READ"))
@@ -125,13 +125,13 @@ class StartTest {
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.data-source-properties.useAffectedRows=true"))
                 .isInstanceOf(LedgerStartException.class)
-                .hasMessageContaining("counts changed rows");
+                .hasMessageContaining("reports changed rows");
     }
 
     @Test
     @Tag("long")
     @Tag("ledger")
-    void busy_port_is_named() {
+    void busy_port_error_includes_port() {
         TestLedger first = TestLedger.shared();
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
@@ -143,7 +143,7 @@ class StartTest {
     @Test
     @Tag("long")
     @Tag("ledger")
-    void verify_ends_with_0_when_the_books_are_right_and_1_when_not() throws SQLException {
+    void verify_exit_code_shows_whether_ledger_balances() throws SQLException {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         try (TestLedger ledger = TestLedger.start(schema)) {
             LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
@@ -156,21 +156,21 @@ class StartTest {
             }
             assertThat(verify(schema))
                     .isEqualTo("balance_minor of a wallet: " + caller.caller()
-                            + "/w says 701, the entries say 700\ndifferences: 1\nexit 1\n");
+                            + "/w is stored as 701, but the entries give 700\ndifferences: 1\nexit 1\n");
         }
     }
 
     @Test
     @Tag("long")
     @Tag("ledger")
-    void verify_of_a_schema_without_a_ledger_ends_with_3_and_makes_nothing() {
+    void verify_on_empty_schema_exits_with_3() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThat(verify(schema)).contains("has no ledger tables").endsWith("exit 3\n");
         assertThat(verify(schema)).endsWith("exit 3\n");
     }
 
     @Test
-    void misspelt_setting_and_duration_without_a_unit_stop_the_start() {
+    void misspelled_setting_or_unitless_duration_stops_startup() {
         assertThatThrownBy(() -> LedgerApplication.start(
                         "--ledger.callers.shop.webhooks.url=https://hidden", "--ledger.signature-window=300"))
                 .isInstanceOf(LedgerStartException.class)

@@ -28,8 +28,8 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * Carries out the requests of callers (client services) about batches (uploaded files of refunds). A caller
- * finds only its own batches. Ids arrive unvalidated, and every rejection is a {@link ProblemException}. Thread-safe.
+ * Handles callers' API requests for batches (uploaded files of refunds). A caller can access only its own batches. IDs arrive unvalidated,
+ * and every rejection is a {@link ProblemException}. Thread-safe.
  */
 @Component
 public final class BatchApi {
@@ -103,7 +103,8 @@ public final class BatchApi {
         Batch batch = findVisibleOrThrow(caller, id);
         if (!BatchFileService.areAllLinesChecked(batch)) {
             throw new ProblemException(
-                    BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
+                    BatchProblem.WRONG_STATE,
+                    "the result is not available until all lines of the batch have been checked");
         }
         CsvDownload.send(response, "batch-" + batch.id() + ".result.csv", bytes -> files.writeResultFile(batch, bytes));
     }
@@ -150,6 +151,6 @@ public final class BatchApi {
     }
 
     private static ProblemException notFound(String id) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "there is no batch " + id);
+        return new ProblemException(RequestProblem.NOT_FOUND, "no such batch: " + id);
     }
 }

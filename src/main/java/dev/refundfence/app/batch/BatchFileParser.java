@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a file of refunds line by line, in our own format or as a {@link MappedExport} (docs/reference/refund-files.md). A wrong value makes its
- * line {@link BatchLine.Invalid}. Damage to the file itself, such as a cut-off end, throws a {@link InvalidFileException} from the
+ * line {@link BatchLine.Invalid}. Damage to the file itself, such as a cut-off end, throws an {@link InvalidFileException} from the
  * constructor or from {@link #next}. Not thread-safe.
  */
 final class BatchFileParser implements Iterator<BatchLine> {
@@ -97,7 +97,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return csv.header().contains("operation_key");
     }
 
-    /** Passes each row of an export to {@code action}, and returns their number. Throws a {@link InvalidFileException} at a damaged row. */
+    /** Passes each row of an export to {@code action}, and returns their number. Throws an {@link InvalidFileException} at a damaged row. */
     static int forEachExportRow(CsvFile csv, Consumer<CsvRow> action) {
         csv.allowUnnamedColumns();
         csv.allowUndecodable();
@@ -112,7 +112,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static CsvRow firstRow(CsvFile csv) {
         CsvRow row = csv.next();
         if (row == null) {
-            throw new InvalidFileException(BatchProblem.NO_LINES, 2, "the file has no line below its header");
+            throw new InvalidFileException(BatchProblem.NO_LINES, 2, "the file has no lines below its header");
         }
         return row;
     }
@@ -126,7 +126,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (!hasOwnFormat(csv)) {
             throw new InvalidFileException(
                     BatchProblem.MAPPING_INVALID,
-                    "the file has no column operation_key. For an export, say which column is which, such as"
+                    "the file has no operation_key column. If it is an export, map its columns with parameters such as"
                             + " provider=stripe, provider_payment_id_column=id, amount=all and occasion=festival");
         }
         String amount = majorOrMinorColumn("amount");
@@ -137,15 +137,15 @@ final class BatchFileParser implements Iterator<BatchLine> {
                                 && !name.startsWith(MappedExport.COLUMN_PREFIX))
                         .toList());
         if (errors.isEmpty() && header.stream().distinct().count() < header.size()) {
-            errors = List.of("a column of your own is repeated");
+            errors = List.of("a custom column is repeated");
         }
         if (!errors.isEmpty() || isTooLong(header)) {
             throw new InvalidFileException(
                     BatchProblem.HEADER_INVALID,
                     1,
                     Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
-                            + ". The columns are " + expectedColumns(amount)
-                            + "; name a column of your own metadata.NAME, and one for the provider provider_fields.NAME");
+                            + ". The expected columns are " + expectedColumns(amount)
+                            + ". Use metadata.NAME for custom columns, and provider_fields.NAME for provider-specific fields");
         }
     }
 
@@ -243,7 +243,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
             throw new InvalidFileException(
                     BatchProblem.LINE_MALFORMED,
                     row.number(),
-                    "a line may have " + BatchUploads.MAX_LINE_LENGTH + " characters");
+                    "the line is longer than " + BatchUploads.MAX_LINE_LENGTH + " characters");
         }
         var fields = new Fields(header, cells);
         providerPaymentIds.add(row.number(), fields.text("provider_payment_id"));
@@ -263,7 +263,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
             throw new InvalidFileException(
                     BatchProblem.TOO_MANY_LINES,
                     row.number(),
-                    "a file may have " + BatchUploads.MAX_LINES + " lines; split it");
+                    "the file has more than " + BatchUploads.MAX_LINES + " lines; split it");
         }
     }
 
@@ -291,7 +291,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (whyLeftOut != null) {
             return new BatchLine.LeftOut(row.number(), fields.cells(), whyLeftOut);
         }
-        // The result file of an export is uploaded, and this line was left out before.
+        // This is a re-uploaded result file, and the original upload skipped this line.
         if (export == null && key.isEmpty() && row.text("outcome").equals(LineResult.Outcome.SKIPPED.word())) {
             return new BatchLine.LeftOut(row.number(), fields.cells(), row.text("detail"));
         }
@@ -386,7 +386,10 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 row.optional(MappedExport.REFUNDED_COLUMN) != null);
     }
 
-    /** The payment to register before it is refunded; null if the line's {@code provider*}, {@code seller} and {@code captured} cells are all empty. */
+    /**
+     * The payment to register before it is refunded; null if the line's {@code provider*}, {@code seller} and {@code captured} cells are
+     * all empty.
+     */
     private @Nullable ValidPaymentRequest parsePayment(Fields row, String paymentId) throws InvalidValueException {
         Money captured = row.optional(majorOrMinorColumn("captured")) == null
                 ? null
@@ -442,7 +445,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                     LineError.AMOUNT_UNREADABLE,
                     column + " must be above zero and look like "
                             + BigDecimal.valueOf(1500).setScale(Money.decimals(currency))
-                            + ", without a sign or a separator for thousands");
+                            + ", without a sign or thousands separator");
         }
         return major;
     }

@@ -10,7 +10,7 @@ import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.WaitingFiles;
+import dev.refundfence.engine.batch.PendingUploads;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -39,10 +39,10 @@ public final class BatchFileService {
     /** The largest file: 256 MiB. */
     public static final long MAX_BYTES = 256L << 20;
 
-    // At most four uploads at once, which bounds this instance's temporary files (docs/how-to/deploy.md).
+    // At most four concurrent uploads, which bounds this instance's temporary files.
     private final Semaphore uploadSlots = new Semaphore(4);
     private final BatchUploads uploads;
-    private final WaitingFiles waitingFiles;
+    private final PendingUploads waitingFiles;
     private final BatchReports reports;
     private final Providers providers;
     private final Bulkhead bulkhead;
@@ -55,18 +55,18 @@ public final class BatchFileService {
             Bulkhead bulkhead,
             RefundsProperties properties) {
         this.uploads = uploads;
-        this.waitingFiles = new WaitingFiles(uploads.transactions());
+        this.waitingFiles = new PendingUploads(uploads.transactions());
         this.reports = reports;
         this.providers = providers;
         this.bulkhead = bulkhead;
         callers = properties.callers().keySet();
     }
 
-    /** What has become of an upload at the desk. */
+    /** The result of an upload in the desk. */
     public sealed interface Received {
         record Stored(BatchUploads.Uploaded uploaded) implements Received {}
 
-        /** The file is an export, which waits under this id until its uploader says how to read it. */
+        /** The file is an export. It is kept under this ID until its uploader has mapped the columns. */
         record Waiting(String fileId) implements Received {}
     }
 
@@ -77,7 +77,7 @@ public final class BatchFileService {
      * @param bytes CSV, or an Excel workbook
      * @throws InvalidFileException if the file is damaged, cut off or has too many lines, or the mapping does not fit it
      * @throws ProblemException if the caller is unknown, the uploader or four others are already uploading, or the
-     *     bytes break off or exceed {@link #MAX_BYTES}
+     *     upload is interrupted or exceeds {@link #MAX_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
      */
     public BatchUploads.Uploaded upload(String caller, String name, InputStream bytes, ExportMapping mapping)
@@ -89,7 +89,7 @@ public final class BatchFileService {
     }
 
     /**
-     * Like {@link #upload} for a file in our own format. An export is kept as a {@linkplain WaitingFiles waiting file}, unless it is damaged.
+     * Like {@link #upload} for a file in our own format. An export is kept as a {@linkplain PendingUploads waiting file}, unless it is damaged.
      *
      * @param operator the uploader, whose role {@code reviewer} is already checked
      */
@@ -109,7 +109,7 @@ public final class BatchFileService {
     /**
      * Empty if the operator has no such waiting file. Throws as {@link #upload} does.
      *
-     * @param statusColumn the column whose values are counted; null for the one with a usual name
+     * @param statusColumn the column whose values are counted; null to detect it by its name
      */
     public Optional<ExportSummary> summarizeWaitingFile(
             String caller, String operator, String fileId, @Nullable String statusColumn) throws IOException {
@@ -122,7 +122,7 @@ public final class BatchFileService {
         });
     }
 
-    /** Like {@link #upload}, and then deletes the waiting file. A rejected file goes on waiting. Empty if the operator has no such file. */
+    /** Like {@link #upload}, and then deletes the waiting file. A rejected file is kept. Empty if the operator has no such file. */
     public Optional<BatchUploads.Uploaded> uploadWaitingFile(
             String caller, String operator, String fileId, ExportMapping mapping) throws IOException {
         return withTable(caller, operator, table -> {
@@ -152,7 +152,7 @@ public final class BatchFileService {
     }
 
     private <T> T withTable(String caller, @Nullable String operator, TableWork<T> work) throws IOException {
-        // Without this check an operator could name a made-up caller, for which no daily refund limit is configured.
+        // Without this check an operator could specify a made-up caller, for which no daily refund limit is configured.
         if (!callers.contains(caller)) {
             throw new ProblemException(RequestProblem.PARAMETER_INVALID, "caller must be one of refunds.callers");
         }
@@ -162,7 +162,7 @@ public final class BatchFileService {
             if (!uploadSlots.tryAcquire()) {
                 throw new ProblemException(
                         Bulkhead.Rejection.TOO_MANY_CONCURRENT_REQUESTS,
-                        "other files are being stored; upload this one again in a moment",
+                        "too many files are being uploaded; retry the upload in a moment",
                         Bulkhead.RETRY_AFTER);
             }
             try (UploadedTable table = new UploadedTable()) {

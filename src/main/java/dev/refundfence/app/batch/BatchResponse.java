@@ -14,24 +14,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * A batch: one uploaded file of refunds.
  *
- * @param id The batch's number.
- * @param caller The caller whose refunds these are.
- * @param name The file's name, as it was uploaded.
- * @param sourceId The batch whose unpaid lines this one checks again. An uploaded file has none.
- * @param state One of checking, checked, running, paused, finished and cancelled.
- * @param pause Why it is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance} or
+ * @param id The batch ID.
+ * @param caller The caller that owns the batch.
+ * @param name The name of the uploaded file.
+ * @param sourceId The ID of the original batch, if this batch was created from its unpaid lines.
+ * @param state One of checking, checked, running, paused, finished or cancelled.
+ * @param pause Why the batch is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance} or
  *     {@code daily_limit}.
- * @param note A text that explains why the batch has paused itself, or why its check waits.
- * @param lines How many lines the file has, without its header.
- * @param checkedLines How many lines have been validated so far.
- * @param needsApproval Whether an approver must start the batch. The value is final once all lines are checked.
- * @param digest A hash of the file and its sums, which the request to start the batch must quote. It is present once
- *     the batch is checked.
- * @param createdAt When it was uploaded.
- * @param startedAt When it was started.
- * @param endedAt When its last line got an outcome. A cancelled batch ends when it has no open refund.
- * @param preview What the batch will pay. It is present once all lines are checked, but not in the list of batches.
- * @param progress How many lines have each outcome so far. It is left out in the list of batches.
+ * @param note An explanation of why the batch was paused automatically, or why its validation is delayed.
+ * @param lines The number of lines in the file, excluding the header.
+ * @param checkedLines The number of lines validated so far.
+ * @param needsApproval Whether an approver must start the batch. The value is final once all lines are validated.
+ * @param digest A hash of the file and its totals, which you must include when you start the batch. Present once the batch is validated.
+ * @param createdAt When the file was uploaded.
+ * @param startedAt When the batch was started.
+ * @param endedAt When the last line got its outcome. For a cancelled batch, when it no longer had any open refunds.
+ * @param preview What the batch will pay. Present once all lines are validated. Omitted when you list batches.
+ * @param progress The number of lines with each outcome so far. Omitted when you list batches.
  */
 public record BatchResponse(
         long id,
@@ -54,14 +53,15 @@ public record BatchResponse(
     /**
      * What a batch will pay.
      *
-     * @param totals The payable lines, by provider and currency.
-     * @param verdicts How many lines are {@code ready}, {@code needs_confirmation}, {@code known}, {@code duplicate},
-     *     {@code already_refunded}, {@code left_out}, {@code withdrawn} and {@code rejected}. The first are paid, and the second if the start
-     *     confirms their warnings.
-     * @param seconds The least time that sending takes at the providers' rate limits.
-     * @param dailyLimitLeftMinor By currency, what the caller's batches could still refund today if this one started now. Batches may
-     *     use nine tenths of the caller's daily limit. A negative amount means that so much of the batch would wait for the next day.
-     *     Empty without a limit, and after the start.
+     * @param totals The totals of the payable lines, by provider and currency.
+     * @param verdicts The number of lines with each validation result: {@code ready}, {@code needs_confirmation}, {@code known},
+     *     {@code duplicate}, {@code already_refunded}, {@code left_out}, {@code withdrawn} and {@code rejected}. Lines that are
+     *     {@code ready} will be paid. Lines with {@code needs_confirmation} will be paid if you confirm their warnings when you start the
+     *     batch.
+     * @param seconds The minimum time needed to send the refunds, given the providers' rate limits.
+     * @param dailyLimitLeftMinor For each currency, the daily limit that would remain for batches if this batch started now. Batches can
+     *     use 90% of the caller's daily limit. A negative amount is the part of this batch that would wait for the next day. Empty if there
+     *     is no limit, or after the batch has started.
      */
     public record BatchPreview(
             List<BatchTotal> totals,
@@ -82,12 +82,14 @@ public record BatchResponse(
      *
      * @param provider The provider's name.
      * @param currency The currency.
-     * @param lines How many lines, including those with warnings. The start takes out the lines whose warnings it does not confirm.
-     * @param amountMinor The sum of their amounts, in minor units.
-     * @param payments How many payments the checked lines are for.
-     * @param warnings The lines with warnings, with an entry for each combination of warnings.
-     * @param paymentsWereRead Whether the provider was asked about each payment. If not, the preview knows only the refunds that were reported to us.
-     * @param balanceCovers Whether our balance at the provider covered the sum when the lines were checked, if the provider shows balances.
+     * @param lines The number of lines, including lines with warnings. Once the batch starts, lines with unconfirmed warnings are excluded.
+     * @param amountMinor The total of the lines, in minor units.
+     * @param payments The number of payments that the validated lines refer to.
+     * @param warnings The lines with warnings, grouped by their combination of warnings.
+     * @param paymentsWereRead Whether each payment was checked with the provider. If false, the preview includes only earlier refunds that
+     *     were reported to us.
+     * @param balanceCovers Whether your balance at the provider covered the total when the lines were validated. Absent if the provider
+     *     does not report balances.
      */
     public record BatchTotal(
             String provider,
@@ -116,9 +118,9 @@ public record BatchResponse(
     /**
      * The lines that have exactly these warnings.
      *
-     * @param warnings The warnings that the start must confirm for these lines to be paid.
-     * @param lines How many lines.
-     * @param amountMinor The sum of their amounts, in minor units.
+     * @param warnings The warnings that you must confirm when you start the batch, for these lines to be paid.
+     * @param lines The number of lines.
+     * @param amountMinor The total of the lines, in minor units.
      */
     public record WarnedLines(List<String> warnings, int lines, long amountMinor) {
 
@@ -128,13 +130,15 @@ public record BatchResponse(
     }
 
     /**
-     * How far a batch has come.
+     * A batch's progress.
      *
-     * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code withdrawn}, {@code rejected} and {@code skipped}.
-     * @param needsPerson How many lines wait for an operator's decision, by cause.
-     * @param expectedEnd An estimate of when no line will be {@code waiting} any more, or of when the check ends. It is present only
-     *     while lines are being checked or sent.
-     * @param openRefunds How many lines are submitted and have not ended. After a pause or a cancel, at most these can still be paid.
+     * @param outcomes The number of lines with each outcome: {@code paid}, {@code waiting}, {@code needs_person}, {@code failed},
+     *     {@code cancelled}, {@code withdrawn}, {@code rejected} and {@code skipped}.
+     * @param needsPerson The number of lines that need an operator's decision, by cause.
+     * @param expectedEnd The estimated time when validation will finish, or when no more lines will be {@code waiting}. Present only while
+     *     lines are being validated or sent.
+     * @param openRefunds The number of lines that were submitted and have not finished. After you pause or cancel the batch, only these can
+     *     still be paid.
      */
     public record BatchProgress(
             Map<String, Integer> outcomes,
@@ -152,8 +156,8 @@ public record BatchResponse(
     /**
      * A page of batches.
      *
-     * @param items The batches, the newest first.
-     * @param nextCursor The {@code cursor} of the next page. The last page has none.
+     * @param items The batches, newest first.
+     * @param nextCursor The {@code cursor} for the next page. Absent on the last page.
      */
     public record BatchPage(
             List<BatchResponse> items, @Nullable String nextCursor) {}
@@ -162,27 +166,27 @@ public record BatchResponse(
      * A page of a batch's lines.
      *
      * @param items The lines, in the file's order.
-     * @param nextCursor The {@code cursor} of the next page. The last page has none.
+     * @param nextCursor The {@code cursor} for the next page. Absent on the last page.
      */
     public record LinePage(
             List<LineResponse> items, @Nullable String nextCursor) {}
 
     /**
-     * A checked line of a batch.
+     * A validated line of a batch.
      *
-     * @param line Its number as a spreadsheet shows it; the header is line 1.
-     * @param operationKey The key of the line's refund, if the line has a valid one. Cancel this key to withdraw the line. It is a
-     *     successor, such as {@code ticket-7:again}, if the file's key was used up.
-     * @param paymentId The id under which its payment is registered, or will be.
-     * @param orderNumber The order number in the file, if it has one.
-     * @param customer The customer's name or email address in the file, if the upload has kept it.
-     * @param amountMinor The refund's amount in minor units, as a number even if the file says {@code all}.
+     * @param line The line number, as a spreadsheet shows it. The header is line 1.
+     * @param operationKey The operation key of the line's refund, if the line has a valid key. Cancel this key to cancel the line. If the
+     *     key in the file was already used up, this is a new key such as {@code ticket-7:again}.
+     * @param paymentId The ID under which the line's payment is or will be registered.
+     * @param orderNumber The order number from the file, if any.
+     * @param customer The customer's name or email address, if the upload stored it.
+     * @param amountMinor The refund amount in minor units. If the file says {@code all}, this is the calculated amount.
      * @param currency The amount's currency.
      * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code rejected}.
-     * @param warnings What the start must confirm for the line to be paid, such as {@code may_be_paid}.
-     * @param outcome What has become of it so far, such as {@code paid} or {@code waiting}.
-     * @param code Why it is rejected, has failed or is in review.
-     * @param detail A message for people that names the wrong column and how to fix it.
+     * @param warnings The warnings that you must confirm for the line to be paid, such as {@code may_be_paid}.
+     * @param outcome The line's current outcome, such as {@code paid} or {@code waiting}.
+     * @param code Why the line was rejected, failed or needs review.
+     * @param detail A human-readable message that identifies the invalid column and how to fix it.
      */
     public record LineResponse(
             long line,

@@ -23,7 +23,7 @@ public final class CsvDownload {
     /**
      * If {@code body} fails before its first bytes are sent, its exception is rethrown, and becomes the usual error response.
      *
-     * @throws IOException if the download breaks off later. The exception handlers pass it on, and the server then cuts the connection
+     * @throws IOException if the download fails later. The exception handlers pass it on, and the server then cuts the connection
      */
     public static void send(HttpServletResponse response, String fileName, BodyWriter body) throws IOException {
         response.setContentType("text/csv;charset=UTF-8");
@@ -37,10 +37,10 @@ public final class CsvDownload {
                 response.reset();
                 throw failure;
             }
-            LOG.error("The download of {} broke off", fileName, failure);
+            LOG.error("The download of {} was interrupted", fileName, failure);
             // Do not attach the cause. A lost database connection causes an EOFException, which Spring mistakes for a
             // disconnected client. It would end the response normally, and the truncated file would look complete.
-            throw new IOException("the download of " + fileName + " broke off");
+            throw new IOException("the download of " + fileName + " was interrupted");
         }
     }
 }

@@ -36,11 +36,11 @@ import org.dhatim.fastexcel.reader.Sheet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an Excel workbook (.xlsx) into CSV with the same line numbers. It rejects a workbook in which a person may have seen something else
- * than we would pay: one with a formula, a hidden row or a second sheet with content.
+ * Converts an Excel workbook (.xlsx) to CSV with the same line numbers. Rejects a workbook with a formula, a hidden row or a second sheet
+ * with content, because what the uploader saw might then differ from what we would pay.
  */
 final class ExcelFile {
-    // A spreadsheet keeps this many digits of a number. Any further ones in the file are noise of binary fractions.
+    // A spreadsheet keeps this many digits of a number. Any further digits in the file are floating-point noise.
     private static final MathContext SPREADSHEET_DIGITS = new MathContext(15);
     private static final int MAX_NUMBER_LENGTH = 64;
     private static final int MAX_ROW = 1 << 20;
@@ -61,16 +61,16 @@ final class ExcelFile {
     /**
      * Thread-safe.
      *
-     * @param patience how long to wait while other workbooks are read
-     * @throws InvalidFileException if the workbook is damaged, too large or unclear
-     * @throws ProblemException if its turn has not come in time
+     * @param maxWait how long to wait while other workbooks are read
+     * @throws InvalidFileException if the workbook is damaged, too large or unsupported
+     * @throws ProblemException if the wait for other workbooks times out
      */
-    static void convertToCsv(UploadedFile upload, OutputStream into, Duration patience) throws IOException {
+    static void convertToCsv(UploadedFile upload, OutputStream into, Duration maxWait) throws IOException {
         var excel = new ExcelFile(new BufferedWriter(new OutputStreamWriter(into, StandardCharsets.UTF_8)));
         // Given a stream, the library would load all of it into memory.
         Path file = Files.createTempFile("refunds-upload-", ".xlsx");
         try {
-            awaitTurn(patience);
+            awaitTurn(maxWait);
             try {
                 try (OutputStream copy = Files.newOutputStream(file)) {
                     upload.open().transferTo(copy);
@@ -85,12 +85,12 @@ final class ExcelFile {
         }
     }
 
-    private static void awaitTurn(Duration patience) throws InterruptedIOException {
+    private static void awaitTurn(Duration maxWait) throws InterruptedIOException {
         try {
-            if (!ONE_AT_A_TIME.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!ONE_AT_A_TIME.tryAcquire(maxWait.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new ProblemException(
                         Bulkhead.Rejection.TOO_MANY_CONCURRENT_REQUESTS,
-                        "another workbook is being read; upload this one again in a moment, or save it as CSV UTF-8",
+                        "another workbook is being processed; retry the upload in a moment, or save the file as CSV UTF-8",
                         Bulkhead.RETRY_AFTER);
             }
         } catch (InterruptedException stopping) {
@@ -116,7 +116,7 @@ final class ExcelFile {
             throw new InvalidFileException(
                     BatchProblem.FILE_UNREADABLE,
                     lastLine + 1L,
-                    "the file is damaged, or is a zip file but no Excel workbook ("
+                    "the file is damaged, or is a zip file that is not an Excel workbook ("
                             + damaged.getClass().getSimpleName() + "); save it as .xlsx or as CSV UTF-8");
         }
     }
@@ -131,11 +131,12 @@ final class ExcelFile {
                     continue;
                 }
                 if (followsSheetWithContent) {
-                    throw unclear(row, "a second sheet has content; save only the sheet with the refunds");
+                    throw unsupported(row, "a second sheet has content; save only the sheet with the refunds");
                 }
                 // A person who has filtered the sheet believes that the other rows are not refunded.
                 if (row.isHidden()) {
-                    throw unclear(row, "the row is hidden, perhaps by a filter; delete the hidden rows, or show them");
+                    throw unsupported(
+                            row, "the row is hidden, perhaps by a filter; delete the hidden rows, or show them");
                 }
                 write(row, cells);
             }
@@ -145,9 +146,9 @@ final class ExcelFile {
     private void write(Row row, List<String> cells) throws IOException {
         width = lastLine == 0 ? cells.size() : width;
         if (cells.size() > width) {
-            throw unclear(
+            throw unsupported(
                     row,
-                    "the first row must name every column; name this row's last column, or delete a title above the names");
+                    "this row has more cells than the header row; add the missing column names, or delete any title above the header row");
         }
         // Some programs do not number their rows.
         int line = Math.clamp(row.getRowNum(), lastLine + 1, Math.max(lastLine + 1, MAX_ROW));
@@ -164,7 +165,7 @@ final class ExcelFile {
         long length = 0;
         for (Cell cell : row) {
             if (cell != null && cell.getType() == CellType.FORMULA && cell.getFormula() != null) {
-                throw unclear(
+                throw unsupported(
                         row,
                         "cell " + cell.getAddress() + " is a formula, whose saved value may be out of date;"
                                 + " replace the formulas with their values, or save the sheet as CSV UTF-8");
@@ -173,7 +174,7 @@ final class ExcelFile {
             // Many cells can refer to one long shared text.
             length += cells.getLast().length();
             if (length > WorkbookLimits.MAX_ROW_BYTES) {
-                throw unclear(row, "the row is too long");
+                throw unsupported(row, "the row is too long");
             }
         }
         while (!cells.isEmpty() && cells.getLast().isBlank()) {
@@ -189,7 +190,7 @@ final class ExcelFile {
         if (cell.getRawValue().length() > MAX_NUMBER_LENGTH) {
             throw new NumberFormatException("no spreadsheet writes such a number");
         }
-        // Excel takes the amount 12.05 for the 12th of May in some languages, and stores that as 46154.
+        // Excel interprets the amount 12.05 as the 12th of May in some languages, and stores that as 46154.
         if (isDate(cell)) {
             LocalDateTime time = cell.asDate();
             return time.toLocalDate() + " " + time.toLocalTime();
@@ -219,7 +220,7 @@ final class ExcelFile {
         return id != null && ((id >= 27 && id <= 36) || (id >= 50 && id <= 58));
     }
 
-    private static InvalidFileException unclear(Row row, String fix) {
+    private static InvalidFileException unsupported(Row row, String fix) {
         return new InvalidFileException(BatchProblem.WORKBOOK_UNSUPPORTED, row.getRowNum(), fix);
     }
 }

@@ -4,29 +4,35 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.BindParam;
 
 /**
- * How to read an export, which is a file with columns of its own. Leave everything out for a file with the column {@code operation_key}. A
- * column is named as in the file's first row, in any case.
+ * The column mapping for an export: a file from another system, with its own columns. Omit all parameters if the file has an
+ * {@code operation_key} column. Refer to columns by their names in the header row; case is ignored.
  *
- * @param occasion For an export: what the refunds are for, such as {@code Festival 2026}. The operation keys are derived from it, so use the same
- *     name for every export of these orders. Only its letters and digits count. It is kept for ever, so name no person.
- * @param provider For an export: the provider that has taken the payments, such as {@code stripe}.
- * @param providerPaymentIdColumn The column with the provider's id of the payment.
- * @param paymentIdColumn The column with your own id of the payment. Without {@code provider}, the payments must be registered.
- * @param amount One amount for every line, such as {@code 20.00} together with {@code currency}, or {@code all} for all that is left.
+ * @param occasion For an export: a name for this set of refunds, such as {@code Festival 2026}. The operation keys are derived from its
+ *     letters and digits, so use the same name for every export of the same orders. It is stored permanently, so do not include personal
+ *     data.
+ * @param provider For an export: the provider that processed the payments, such as {@code stripe}.
+ * @param providerPaymentIdColumn The column with the provider's payment ID.
+ * @param paymentIdColumn The column with your own payment ID. If you omit {@code provider}, the payments must already be registered.
+ * @param amount The amount to refund for every line, such as {@code 20.00} (requires {@code currency}), or {@code all} for each payment's
+ *     refundable balance.
  * @param amountColumn Instead of {@code amount}: the column with the amount to refund, in major units.
  * @param currency The currency of every line, such as {@code EUR}.
- * @param currencyColumn The column with the currency. If {@code currency} is given too, a line with another currency is rejected.
- * @param capturedColumn The column with what the customer paid. Needed only if the provider cannot be asked, as Adyen cannot.
- * @param itemColumn The column that tells apart the lines of one payment, such as a ticket's number. Without it, each payment is refunded once.
- * @param statusColumn The column with the payment's status. The default is the column named Status, or similar. Give it empty for none.
- * @param statuses The statuses to refund, separated by commas; other lines are left out. The default is all but empty ones and those that mean
- *     unpaid or paid back, such as Failed, Cancelled or Refunded.
- * @param reason The reason of every refund. Some providers show it to the customer.
- * @param seller The seller on whose account all the payments are, such as {@code acct_…} for direct charges of Stripe Connect.
- * @param sellerColumn Instead of {@code seller}: the column with each payment's seller. An empty cell stands for your own account.
- * @param orderNumberColumn The column with your order number, which support can search for. The default is the column named Order Number, or
- *     similar. Give it empty for none.
- * @param customerColumn The column with the customer's name or email address, which support can search for. By default none is stored.
+ * @param currencyColumn The column with the currency. If you also provide {@code currency}, lines in other currencies are rejected.
+ * @param capturedColumn The column with the amount that the customer paid. Required only if payments cannot be fetched from the provider,
+ *     as with Adyen.
+ * @param itemColumn The column that distinguishes the lines of the same payment, such as a ticket number. Without it, each payment is
+ *     refunded once.
+ * @param statusColumn The column with the payment's status. Defaults to the column named Status, or similar. Pass an empty value to use no
+ *     column.
+ * @param statuses A comma-separated list of the statuses to refund. Other lines are skipped. By default, lines are skipped if their status
+ *     is empty or means unpaid or refunded, such as Failed, Cancelled or Refunded.
+ * @param reason The reason to use for every refund. Some providers show it to the customer.
+ * @param seller The seller account that holds all the payments, such as {@code acct_…} for Stripe Connect direct charges.
+ * @param sellerColumn Instead of {@code seller}: the column with each payment's seller. An empty cell means your own account.
+ * @param orderNumberColumn The column with your order number, which support staff can search for. Defaults to the column named Order
+ *     Number, or similar. Pass an empty value to use no column.
+ * @param customerColumn The column with the customer's name or email address, which support staff can search for. By default, no customer
+ *     data is stored.
  */
 public record ExportMapping(
         @Nullable String occasion,

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an export holds, for a person who is to say which column is which. Its texts are the file's, and so are untrusted.
+ * A summary of an export, shown to the uploader who maps its columns. Its texts come from the file, so they are untrusted.
  *
  * @param lines without the header and empty rows
  * @param statusColumn the column whose values {@code statuses} counts; empty for none
@@ -25,14 +25,14 @@ public record ExportSummary(
     private static final int MAX_SAMPLE_LENGTH = 40;
     private static final int MAX_STATUSES = 30;
 
-    /** {@code samples}: its first different values, shortened; empty if every cell is. */
+    /** {@code samples} has the column's first few distinct values, shortened. It is empty if all cells are empty. */
     public record Column(String name, List<String> samples) {}
 
-    /** {@code word} is the status as {@link ExportMapping#statuses} takes it. */
+    /** {@code word} is the status in the form that {@link ExportMapping#statuses} expects. */
     public record Status(String word, String asWritten, int lines, boolean isLeftOutByDefault) {}
 
     /**
-     * What the file looks like, for the person to confirm. Each part is empty if unknown.
+     * The suggested mapping, for the uploader to confirm. Each part is empty if unknown.
      *
      * @param currency only if every line has the same
      */
@@ -45,9 +45,9 @@ public record ExportSummary(
             String orderNumberColumn) {}
 
     /**
-     * Reads the whole file, and throws a {@link InvalidFileException} if it is damaged.
+     * Reads the whole file, and throws an {@link InvalidFileException} if it is damaged.
      *
-     * @param chosenStatusColumn null for the column with a usual name
+     * @param chosenStatusColumn null to detect the column by its name
      */
     static ExportSummary read(
             String name, UploadedTable table, Providers providers, @Nullable String chosenStatusColumn)
@@ -73,7 +73,7 @@ public record ExportSummary(
         var export = new RecognizedExport(names, format);
         String statusColumn = chosenStatusColumn == null ? export.statusColumn() : names.firstOf(chosenStatusColumn);
         var guess = new Guess(
-                // With two accounts at one provider, only the uploader knows which has taken the payments.
+                // With two accounts at one provider, only the uploader knows which account received the payments.
                 likelyProviders.size() == 1 ? likelyProviders.getFirst() : "",
                 export.isFromProvider() ? export.providerPaymentIdColumn() : firstColumnWithIds(format, columns),
                 export.amountColumn(),

@@ -12,7 +12,7 @@ public final class InvalidFileException extends RuntimeException {
         this.code = code;
     }
 
-    /** For what is wrong with no particular line. */
+    /** For an error that does not belong to a specific line. */
     InvalidFileException(BatchProblem code, String message) {
         super(message);
         this.code = code;

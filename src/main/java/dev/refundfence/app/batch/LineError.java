@@ -10,7 +10,7 @@ public enum LineError implements LowerCaseEnum {
     KEY_INVALID,
     /** The line has no payment id, or a column that describes the payment is malformed. */
     PAYMENT_INVALID,
-    /** The currency is missing, or is no ISO 4217 code. */
+    /** The currency is missing, or is not an ISO 4217 code. */
     CURRENCY_INVALID,
     /** The amount or the captured amount is not clearly one number above zero. */
     AMOUNT_UNREADABLE,

@@ -8,7 +8,7 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.engine.batch.BatchLine;
-import dev.refundfence.engine.batch.OccasionKeys;
+import dev.refundfence.engine.batch.OperationKeyGenerator;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.provider.ExportFormat;
 import dev.refundfence.provider.ExportFormat.Status;
@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the rows of an export into lines of our own format, so that one parser judges both. For example, with one amount for all,
+ * Translates the rows of an export into lines of our own format, so that one parser validates both. For example, with one amount for all,
  * Stripe's row {@code ch_1,45.00,Paid} becomes {@code KEY,stripe,ch_1,20.00,EUR}. The order number and, if the uploader chooses,
  * the customer follow, and then the row's number, item and status in columns such as {@code export.status}. No other cell is kept, because
  * it may name a person. The result file has these lines, so it can be corrected and uploaded without a mapping. Immutable.
  */
 final class MappedExport {
-    /** Begins the name of each column that describes the export's row. Such a column can add or remove a warning, and nothing else. */
+    /** The prefix of each column that describes the export's row. Such a column can add or remove a warning, and nothing else. */
     static final String COLUMN_PREFIX = "export.";
 
     static final String ITEM_COLUMN = COLUMN_PREFIX + "item";
@@ -49,7 +49,7 @@ final class MappedExport {
     private final ExportColumns columns;
     private final RecognizedExport recognized;
     private final String occasion;
-    private final OccasionKeys keys;
+    private final OperationKeyGenerator keys;
     private final String provider;
     private final String amount;
     private final String currency;
@@ -65,7 +65,7 @@ final class MappedExport {
     private final int statusColumn;
     private final int orderNumberColumn;
     private final int customerColumn;
-    // What the file says about a payment is read from these, which the uploader need not have named.
+    // The columns with the file's own details of a payment. They are detected even if the uploader did not map them.
     private final int shownIdColumn;
     private final int shownStatusColumn;
     private final int shownAmountColumn;
@@ -76,21 +76,21 @@ final class MappedExport {
     private final NavigableSet<String> statuses = new TreeSet<>();
     private final Map<String, Function<CsvRow, String>> cellByOwnColumn = new LinkedHashMap<>();
 
-    /** Reads the whole file. Throws a {@link InvalidFileException} if it is damaged, or the mapping is incomplete or does not fit it. */
+    /** Reads the whole file. Throws an {@link InvalidFileException} if it is damaged, or the mapping is incomplete or does not fit it. */
     MappedExport(UploadedTable table, ExportMapping mapping, Providers providers) throws IOException {
         try (CsvFile csv = table.openCsv()) {
             columns = ExportColumns.of(csv);
         }
         require(
                 columns.positionOf("operation_key") == NONE,
-                "this file has the column operation_key, so upload it without saying which column is which");
+                "this file has an operation_key column, so upload it without a column mapping");
         occasion = text(mapping.occasion());
         require(
                 occasion.length() <= MAX_OCCASION_LENGTH
                         && occasion.codePoints().anyMatch(Character::isLetterOrDigit),
-                "name the occasion (occasion), with a letter or a digit and at most " + MAX_OCCASION_LENGTH
-                        + " characters");
-        keys = new OccasionKeys(occasion);
+                "provide a name for these refunds (occasion), with at least one letter or digit and at most "
+                        + MAX_OCCASION_LENGTH + " characters");
+        keys = new OperationKeyGenerator(occasion);
         provider = text(mapping.provider()).toLowerCase(Locale.ROOT);
         ProviderGateway gateway = providers.find(provider);
         canAskProvider = gateway != null && gateway.contract().capabilities().readsPayment();
@@ -117,7 +117,7 @@ final class MappedExport {
         shownAmountColumn = capturedColumn == NONE ? find(recognized.shownAmountColumn()) : capturedColumn;
         shownCurrencyColumn = currencyColumn == NONE ? find(recognized.currencyColumn()) : currencyColumn;
         if (!text(mapping.statuses()).isEmpty()) {
-            require(statusColumn != NONE, "say which column has the status (status_column)");
+            require(statusColumn != NONE, "specify the column with the status (status_column)");
             Stream.of(text(mapping.statuses()).split(","))
                     .map(RecognizedExport::statusWord)
                     .forEach(statuses::add);
@@ -127,12 +127,12 @@ final class MappedExport {
         requireAmount();
         require(
                 reason.length() <= RefundRequestValidator.MAX_REASON_LENGTH,
-                "the reason may have " + RefundRequestValidator.MAX_REASON_LENGTH + " characters");
+                "the reason must have at most " + RefundRequestValidator.MAX_REASON_LENGTH + " characters");
         paymentRows = new PaymentRows(table, this::refundedPaymentOf, this::stepOf);
         chooseOwnColumns();
     }
 
-    /** A provider's export can also be read by the ids of registered payments, and the mapping then names no provider. */
+    /** A provider's export can also be read by the ids of registered payments, and the mapping then has no provider. */
     private static ExportFormat exportersFormat(ExportColumns columns, Providers providers) {
         List<String> exporters = RecognizedExport.findExporters(columns, providers);
         return exporters.isEmpty()
@@ -157,24 +157,24 @@ final class MappedExport {
         if (provider.isEmpty()) {
             require(
                     paymentIdColumn != NONE && providerPaymentIdColumn == NONE && capturedColumn == NONE,
-                    "name the provider (provider) and the column with its ids (provider_payment_id_column). For"
-                            + " registered payments, name only the column with your own ids (payment_id_column)");
+                    "specify the provider (provider) and the column with its payment IDs (provider_payment_id_column). For"
+                            + " registered payments, specify only the column with your own IDs (payment_id_column)");
         } else {
             require(
                     providers.find(provider) != null,
                     "the provider must be one of " + new TreeSet<>(providers.names()));
             require(
                     providerPaymentIdColumn != NONE,
-                    "say which column has the provider's id of the payment (provider_payment_id_column)");
+                    "specify the column with the provider's payment ID (provider_payment_id_column)");
             require(
                     capturedColumn != NONE || canAskProvider,
-                    "say which column has what the customer paid (captured_column), because " + provider
-                            + " cannot be asked");
+                    "specify the column with the amount that the customer paid (captured_column), because payments cannot be"
+                            + " fetched from " + provider);
         }
-        // Otherwise the first customer of a bare list of ids would be taken for its header, and never be refunded.
+        // Otherwise the first customer of a bare list of ids would be mistaken for its header, and never be refunded.
         require(
                 !LOOKS_LIKE_AN_ID.matcher(columns.names().get(idColumn())).matches(),
-                "the first row looks like a payment; put a row with the columns' names above it");
+                "the first row looks like a payment; add a header row with column names above it");
     }
 
     private void requireSeller(Providers providers) {
@@ -183,30 +183,30 @@ final class MappedExport {
         }
         require(
                 seller.isEmpty() || sellerColumn == NONE,
-                "give either one seller for every line (seller), or its column (seller_column)");
+                "specify either one seller for all lines (seller) or a seller column (seller_column), not both");
         require(
                 !provider.isEmpty() && providers.get(provider).supportsSellers(),
-                "name a seller (seller, seller_column) only together with a provider that has sellers");
+                "a seller (seller, seller_column) can be specified only with a provider that supports sellers");
     }
 
     private void requireAmount() {
         require(
                 amount.isEmpty() != (amountColumn == NONE),
-                "give either one amount for every line (amount, which may be all), or its column (amount_column)");
+                "specify either one amount for all lines (amount, a number or 'all') or an amount column (amount_column)");
         require(currency.isEmpty() || Money.isCurrency(currency), "the currency must be a code such as EUR");
         if (amount.equals("all")) {
             require(
                     itemColumn == NONE,
-                    "all that is left can be refunded only once, so name no column for tickets or items (item_column)");
+                    "a payment's full balance can be refunded only once, so do not specify a ticket or item column (item_column)");
         } else if (!amount.isEmpty()) {
-            require(!currency.isEmpty(), "say which currency the amount has (currency)");
+            require(!currency.isEmpty(), "specify the currency of the amount (currency)");
             require(
                     AmountParser.parse(amount, currency) != null,
-                    "the amount must be all, or a number above zero without a separator for thousands");
+                    "the amount must be 'all', or a number above zero without a thousands separator");
         }
         require(
                 (amountColumn == NONE && capturedColumn == NONE) || !currency.isEmpty() || currencyColumn != NONE,
-                "give the currency (currency), or its column (currency_column)");
+                "specify the currency (currency) or a currency column (currency_column)");
     }
 
     private void chooseOwnColumns() {
@@ -297,7 +297,7 @@ final class MappedExport {
     }
 
     /**
-     * Whether each row asks for money of its own. For example, two rows {@code ch_1,45.00} may be two tickets, or one payment that is listed
+     * Whether each row has its own amount to refund. For example, two rows {@code ch_1,45.00} may be two tickets, or one payment that is listed
      * twice. Nothing in the file says which, so neither row may be skipped.
      */
     boolean hasAmountPerRow() {
@@ -375,7 +375,7 @@ final class MappedExport {
         if (whyNotAPayment != null) {
             return whyNotAPayment;
         }
-        return hasWantedStatus(row) || lacksStatus(row)
+        return hasWantedStatus(row) || isStatusMissing(row)
                 ? null
                 : columns.names().get(statusColumn) + ": " + RecognizedExport.statusWord(row.cell(statusColumn));
     }
@@ -389,17 +389,17 @@ final class MappedExport {
     }
 
     /** Shopify fills in the status only in an order's first row. The further rows are tickets, which may be owed. */
-    private boolean lacksStatus(CsvRow row) {
+    private boolean isStatusMissing(CsvRow row) {
         return !hasWantedStatus(row)
                 && row.cell(statusColumn).isEmpty()
                 && (itemColumn != NONE
                         || (amountColumn != NONE && !row.cell(amountColumn).isEmpty()));
     }
 
-    /** Why the row can have no key; null if it can. Its other values are judged after the translation. */
+    /** Why no operation key can be derived for this row; null if one can. The row's other values are validated after the translation. */
     @Nullable
     InvalidValueException errorOf(CsvRow row) {
-        if (lacksStatus(row)) {
+        if (isStatusMissing(row)) {
             return new InvalidValueException(
                     LineError.STATUS_EMPTY,
                     columns.names().get(statusColumn)

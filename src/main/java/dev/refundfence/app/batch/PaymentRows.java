@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A row that shows a refund or a chargeback marks its whole payment as refunded.
  *   <li>If the export has a row for each step, one row stands for the payment. Of Received, Authorised and Settled, that is Settled. Of
- *       Received and Rejected, it is Rejected, so the payment is left out. Cancelled does not count beside Settled, because then only the
+ *       Received and Rejected, it is Rejected, so the payment is left out. Cancelled is ignored if there is also a Settled row, because
+ * then only the
  *       uncaptured rest was cancelled.
  * </ul>
  *

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What we know about an export without asking its uploader. The provider's {@link ExportFormat} is asked first. The fallback is the
- * column names and statuses that are common in shop systems. Each method that names a column returns an empty text if there is none.
+ * column names and statuses that are common in shop systems. Methods that return a column name return an empty string if there is no such
+ * column.
  */
 final class RecognizedExport {
     /** The {@link #statusWord} of an empty cell. */
@@ -67,7 +68,10 @@ final class RecognizedExport {
                 "total paid");
     }
 
-    /** The column that {@code all} is compared with. A price may be only a part of the payment, which is what the comparison is to find. */
+    /**
+     * The column that {@code all} is compared with. A price column is used as a fallback, so that a payment that is larger than the price
+     * gets a warning.
+     */
     String shownAmountColumn() {
         return columns.firstOf(amountColumn(), "price", "ticket price");
     }
@@ -82,7 +86,7 @@ final class RecognizedExport {
                 layout.status(), "payment status", "financial status", "status", "order status", "record type");
     }
 
-    /** Shopify calls the order number "Name". In any other file, that column names a person. */
+    /** Shopify calls the order number "Name". In any other file, that column holds a customer's name. */
     String orderNumberColumn() {
         boolean isFromShopify = !columns.firstOf("financial status").isEmpty()
                 && !columns.firstOf("lineitem name", "lineitem quantity", "fulfillment status")

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Notices ids that a spreadsheet has taken for numbers, of which it keeps 15 digits. Adyen's 8515461234567893 is then saved as 8.51546E+15,
+ * Detects IDs that a spreadsheet has converted to numbers, keeping only 15 digits. Adyen's 8515461234567893 is then saved as 8.51546E+15,
  * which shows the damage, or as 8515461234567890, which may be another customer's payment. One true id in ten ends with a zero too, so
  * that damage shows only in a whole column. Not thread-safe.
  */
@@ -14,7 +14,7 @@ final class RoundedIds {
     private static final Pattern SCIENTIFIC_NOTATION = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
     private static final Pattern LONG_NUMBER = Pattern.compile("\\d{16,}");
     private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d{15}0+");
-    // One intact file in 10,000 that has only four such ids is rejected.
+    // Four intact IDs all end with a zero in one file out of 10,000, which is then wrongly rejected.
     private static final int ENOUGH_IDS = 4;
 
     private final Set<String> endingWithZeros = new HashSet<>();
@@ -28,7 +28,7 @@ final class RoundedIds {
     static InvalidValueException errorOf(String column) {
         return new InvalidValueException(
                 LineError.ID_CORRUPTED,
-                column + ": a spreadsheet has turned this id into a number and lost digits. " + FIX);
+                column + ": a spreadsheet has turned this ID into a number and lost digits. " + FIX);
     }
 
     void add(long line, String id) {
@@ -48,7 +48,7 @@ final class RoundedIds {
             throw new InvalidFileException(
                     BatchProblem.LINE_MALFORMED,
                     firstLine,
-                    "a spreadsheet has rounded the provider's ids: each has only zeros after its 15th digit. " + FIX);
+                    "a spreadsheet has rounded the provider's IDs: each has only zeros after its 15th digit. " + FIX);
         }
     }
 }

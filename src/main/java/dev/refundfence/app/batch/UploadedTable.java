@@ -8,7 +8,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** A temporary copy of an uploaded table as CSV, whether it came as CSV or from Excel. Its first bytes say which, not its name. Not thread-safe. */
+/**
+ * A temporary copy of an uploaded table as CSV, whether it came as CSV or from Excel. The format is detected from the first bytes, not the
+ * file name. Not thread-safe.
+ */
 final class UploadedTable implements Closeable {
     private static final String ZIP = "PK\3\4";
     // Excel before 2007, and any workbook with a password.
@@ -20,7 +23,7 @@ final class UploadedTable implements Closeable {
 
     UploadedTable() throws IOException {}
 
-    /** Throws a {@link InvalidFileException} for a file of another kind. */
+    /** Throws an {@link InvalidFileException} for a file of another kind. */
     void receive(InputStream bytes) throws IOException {
         sha256 = file.receive(bytes, BatchFileService.MAX_BYTES);
         String start = new String(file.open().readNBytes(4), StandardCharsets.ISO_8859_1);
@@ -45,7 +48,7 @@ final class UploadedTable implements Closeable {
         sha256 = file.fill(source, BatchFileService.MAX_BYTES);
     }
 
-    /** Of the CSV, in hex. */
+    /** The SHA-256 of the CSV, in hex. */
     String sha256() {
         return sha256;
     }

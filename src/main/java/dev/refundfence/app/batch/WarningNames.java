@@ -25,7 +25,8 @@ public final class WarningNames {
     public static Set<LineWarning> parse(List<? extends @Nullable String> names) {
         List<String> valid = of(Set.of(LineWarning.values()));
         if (!names.stream().allMatch(name -> name != null && valid.contains(name))) {
-            throw new IllegalArgumentException("has an unknown warning; valid are " + String.join(", ", valid));
+            throw new IllegalArgumentException(
+                    "has an unknown warning; the valid warnings are " + String.join(", ", valid));
         }
         return Stream.of(LineWarning.values())
                 .filter(warning -> names.contains(warning.word()))

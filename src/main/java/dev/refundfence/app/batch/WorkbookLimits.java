@@ -24,16 +24,16 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 /**
  * Rejects a workbook that would exhaust memory or time, such as a zip bomb, before the library for Excel opens it. That library streams a
  * sheet's rows, keeps everything else, and has no limits of its own. So this class unpacks every part with the library's own zip and XML
- * readers, and counts the bytes as they come. It believes neither the sizes nor the names that the file states.
+ * readers, and counts the bytes as they come. It does not trust the sizes or names that the file declares.
  */
 final class WorkbookLimits {
-    /** Of one row's XML, or one shared text's. */
+    /** The maximum size of the XML for one row or one shared string. */
     static final int MAX_ROW_BYTES = 256 << 10;
 
     private static final int MAX_PARTS = 1_000;
     private static final int MAX_SHEETS = 100;
     private static final long MAX_UNPACKED_BYTES = 1L << 30;
-    // Excel used to begin a workbook with three sheets.
+    // Excel used to create a workbook with three sheets.
     private static final long MAX_BYTES_OF_ALL_SHEETS = 3 * MAX_UNPACKED_BYTES;
     // These texts take about 120 MB of memory at most.
     private static final long MAX_SHARED_TEXT_BYTES = 48L << 20;
@@ -65,7 +65,7 @@ final class WorkbookLimits {
 
     private WorkbookLimits() {}
 
-    /** Throws a {@link InvalidFileException} if a limit is exceeded, and an {@link IOException} if the file is no intact zip file. */
+    /** Throws an {@link InvalidFileException} if a limit is exceeded, and an {@link IOException} if the file is not a valid zip file. */
     static WorkbookLimits check(Path file) throws IOException {
         var limits = new WorkbookLimits();
         limits.require(countDirectoryEntries(file) <= MAX_PARTS);
@@ -88,7 +88,7 @@ final class WorkbookLimits {
     }
 
     /**
-     * Throws a {@link InvalidFileException} if reading all these sheets could take too long. Sheets with different ids can still name the same
+     * Throws an {@link InvalidFileException} if reading all these sheets could take too long. Sheets with different ids can still name the same
      * part, so each counts as the largest part.
      */
     void checkSheets(List<String> ids) {
@@ -208,7 +208,7 @@ final class WorkbookLimits {
             throw new InvalidFileException(
                     BatchProblem.FILE_UNREADABLE,
                     Math.max(1, rowsOfPart),
-                    "the workbook unpacks to more than we read; save its sheet as CSV UTF-8");
+                    "the workbook is too large when uncompressed; save its sheet as CSV UTF-8");
         }
     }
 }

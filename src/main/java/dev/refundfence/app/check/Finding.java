@@ -14,11 +14,11 @@ public record Finding(Promise promise, Verdict verdict, String text) {
         CREDENTIALS("credentials and permissions"),
         PREREQUISITES("prerequisites"),
         AMOUNTS("amounts"),
-        KEY("the same key twice"),
-        LOST_RESPONSE("a lost response is found"),
-        DELAY("the delay until it shows"),
-        BY_ID("any refund is found by its id"),
-        WEBHOOK("the webhook and its signature");
+        KEY("idempotency key"),
+        LOST_RESPONSE("recovery from a lost response"),
+        DELAY("lookup delay"),
+        BY_ID("lookup by refund ID"),
+        WEBHOOK("webhook and signature");
 
         private final String title;
 
@@ -31,7 +31,7 @@ public record Finding(Promise promise, Verdict verdict, String text) {
         }
     }
 
-    /** Whether the provider behaved in the check as we expect, or the check could not tell. */
+    /** Whether the provider kept the guarantee, broke it, or could not be tested. */
     public enum Verdict {
         KEPT,
         BROKEN,

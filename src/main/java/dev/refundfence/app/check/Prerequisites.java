@@ -41,16 +41,16 @@ final class Prerequisites {
         }
 
         if (shown.captured().minor() == 0 || shown.capture() != Capture.DONE) {
-            return finding(NOT_CHECKABLE, "The payment is not captured, and we never capture. Try again when it is.");
+            return finding(NOT_CHECKABLE, "The payment is not captured. Capture it at the provider, then try again.");
         }
         List<String> unmet = gateway.unmetPrerequisites();
         return unmet.isEmpty()
-                ? finding(KEPT, "Payments that are taken like this one can be refunded.")
+                ? finding(KEPT, "Payments made the same way as this one can be refunded.")
                 : finding(BROKEN, String.join(" ", unmet));
     }
 
     private static Finding unrefundableFinding(String why) {
-        return finding(BROKEN, "Each refund of such a payment would fail or go to review: " + why + ".");
+        return finding(BROKEN, "Refunds of payments like this one would fail or need review: " + why + ".");
     }
 
     private static Finding finding(Verdict verdict, String text) {

@@ -50,8 +50,9 @@ import org.jspecify.annotations.Nullable;
 public final class ProviderCheck {
 
     private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(2);
-    private static final String ADVICE_OTHER_PAYMENT = "Take a payment that is captured and has money left.";
-    private static final String ADVICE_REPORT_BUG = "Do not go live; report it, with the output of --json.";
+    private static final String ADVICE_OTHER_PAYMENT = "Use a captured payment that has a refundable balance.";
+    private static final String ADVICE_REPORT_BUG =
+            "Do not go live. Report this as a bug, and include the output of --json.";
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
@@ -95,7 +96,7 @@ public final class ProviderCheck {
         }
         return Stream.of(Promise.values())
                 .map(promise -> findings.getOrDefault(
-                        promise, new Finding(promise, NOT_CHECKABLE, "It depends on a check that failed above.")))
+                        promise, new Finding(promise, NOT_CHECKABLE, "Skipped, because an earlier check failed.")))
                 .toList();
     }
 
@@ -113,7 +114,7 @@ public final class ProviderCheck {
                 return null;
             }
             if (currency != null && !currency.equals(shown.captured().currency())) {
-                throw new IllegalArgumentException("--currency must be that of the payment, " + shown.captured());
+                throw new IllegalArgumentException("--currency must match the payment of " + shown.captured());
             }
             currency = shown.captured().currency();
             earlierRefunds = result.refunds().size();
@@ -123,11 +124,11 @@ public final class ProviderCheck {
                     NOT_CHECKABLE,
                     "This provider reports a refund's result only by webhook, so --listen must receive one.");
         } else {
-            setFinding(Promise.PREREQUISITES, KEPT, "This provider has none.");
+            setFinding(Promise.PREREQUISITES, KEPT, "This provider has no prerequisites.");
         }
         if (currency == null || !Money.isCurrency(currency)) {
-            throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
-                    + testPayment.provider() + " is not asked for it");
+            throw new IllegalArgumentException("--currency must be the payment's currency, such as EUR,"
+                    + " because it cannot be read from " + testPayment.provider());
         }
         // Some providers reject a payment's second refund of the same amount, so the amount grows with the number of
         // earlier refunds.
@@ -178,12 +179,12 @@ public final class ProviderCheck {
                     "The refund's result is " + outcome.text() + ". Check base-url.");
             return null;
         }
-        setFinding(Promise.CREDENTIALS, KEPT, "Every request that a refund needs was allowed.");
+        setFinding(Promise.CREDENTIALS, KEPT, "The provider authorized every request that a refund needs.");
         if (outcome instanceof ProviderOutcome.Mismatch) {
             setFinding(
                     Promise.AMOUNTS,
                     BROKEN,
-                    "We asked for " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT_BUG);
+                    "We requested " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT_BUG);
         } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
             setFinding(
                     Promise.AMOUNTS,
@@ -193,7 +194,7 @@ public final class ProviderCheck {
             setFinding(
                     Promise.AMOUNTS,
                     KEPT,
-                    "The response repeats it. The dashboard must show " + send.amount() + " too.");
+                    "The response has the requested amount. Check that the dashboard shows " + send.amount() + " too.");
             return outcome.namedRefundId();
         }
         return null;
@@ -204,18 +205,24 @@ public final class ProviderCheck {
         setFinding(
                 Promise.CREDENTIALS,
                 isRejected ? BROKEN : NOT_CHECKABLE,
-                notSent.text() + (isRejected ? ". Check the key and its rights." : ". Check --payment and base-url."));
+                notSent.text()
+                        + (isRejected
+                                ? ". Check the API key and its permissions."
+                                : ". Check --payment and base-url."));
     }
 
     private void checkResend(SendRequest send, String id) {
         if (!contract.key().resend().isAllowed()) {
-            setFinding(Promise.KEY, NOT_CHECKABLE, "The contract promises nothing, so no refund is ever sent twice.");
+            setFinding(
+                    Promise.KEY,
+                    NOT_CHECKABLE,
+                    "This provider does not guarantee idempotency, so refunds are never resent.");
             return;
         }
         progress.accept("sending the same request again");
         ProviderResult again = gateway.send(send);
         if (id.equals(again.outcome().namedRefundId())) {
-            setFinding(Promise.KEY, KEPT, "Both requests gave " + id + ". How long the key is kept was not checked.");
+            setFinding(Promise.KEY, KEPT, "Both requests returned " + id + ". The key's lifetime was not checked.");
         } else if (hasNoResponseOrServerError(again)) {
             setFinding(
                     Promise.KEY,
@@ -226,9 +233,9 @@ public final class ProviderCheck {
             setFinding(
                     Promise.KEY,
                     BROKEN,
-                    "The first request gave " + id + ", the second "
+                    "The first request returned " + id + ", the second "
                             + (named == null ? again.outcome().text() : named)
-                            + ". Set contract.key-life to 0s, which ends all resends.");
+                            + ". Set contract.key-life to 0s, which disables resending.");
         }
     }
 
@@ -242,9 +249,8 @@ public final class ProviderCheck {
     private void checkLostResponse(SendRequest send) throws InterruptedException {
         progress.accept("refunding " + send.amount() + ", and dropping the response");
         long sentAt = System.nanoTime();
-        // The check acts as if this response were lost. The refund id in it serves only to verify that the right refund
-        // is
-        // found.
+        // The check acts as if this response were lost. The refund id in it serves only to verify that the lookup finds
+        // the right refund.
         ProviderOutcome droppedOutcome = gateway.send(send).outcome();
         String id = droppedOutcome.namedRefundId();
         Optional<LookupWay> way = contract.lookup().bestWay(false);
@@ -261,11 +267,11 @@ public final class ProviderCheck {
                 setFinding(
                         Promise.LOST_RESPONSE,
                         NOT_CHECKABLE,
-                        "Without a lookup or a key, a webhook or a person must tell.");
+                        "This provider has no lookup or idempotency key, so only a webhook or an operator can resolve a lost response.");
             } else if (id.equals(gateway.send(send).outcome().namedRefundId())) {
-                setFinding(Promise.LOST_RESPONSE, KEPT, "The resend gave the same refund, " + id + ".");
+                setFinding(Promise.LOST_RESPONSE, KEPT, "The resend returned the same refund, " + id + ".");
             } else {
-                setFinding(Promise.LOST_RESPONSE, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT_BUG);
+                setFinding(Promise.LOST_RESPONSE, BROKEN, "The resend did not return " + id + ". " + ADVICE_REPORT_BUG);
             }
         }
     }
@@ -274,7 +280,7 @@ public final class ProviderCheck {
         Duration promised = contract.lookup().visibilityDelay();
         long repliedAt = System.nanoTime();
         while (true) {
-            progress.accept("looking for that refund without its id");
+            progress.accept("searching for the refund without its ID");
             Duration waited = Duration.ofNanos(System.nanoTime() - repliedAt);
             ProviderOutcome found = gateway.lookUp(send, way).outcome();
             boolean shows = id.equals(found.namedRefundId());
@@ -283,16 +289,21 @@ public final class ProviderCheck {
                 setFinding(
                         Promise.DELAY,
                         KEPT,
-                        "It showed within " + seconds + " s; " + promised.toSeconds() + " s are allowed.");
+                        "The refund appeared within " + seconds + " s; the limit is " + promised.toSeconds() + " s.");
                 setFinding(
                         Promise.LOST_RESPONSE,
                         shows ? KEPT : BROKEN,
-                        shows ? "Our key found " + id + "." : "It is listed without our key. " + ADVICE_REPORT_BUG);
+                        shows
+                                ? "A search by idempotency key found " + id + "."
+                                : "The refund is listed without its idempotency" + " key. " + ADVICE_REPORT_BUG);
                 return;
             }
             boolean isLate = found instanceof NotFound && waited.compareTo(promised) >= 0;
             if (isLate || waited.compareTo(testPayment.maxWait()) >= 0) {
-                setFinding(Promise.LOST_RESPONSE, NOT_CHECKABLE, "The refund has not shown; see the next row.");
+                setFinding(
+                        Promise.LOST_RESPONSE,
+                        NOT_CHECKABLE,
+                        "The refund has not appeared in lookups; see the next row.");
                 String seen = "After " + waited.toSeconds() + " s the result is: " + found.text() + ". ";
                 setFinding(
                         Promise.DELAY,
@@ -300,7 +311,7 @@ public final class ProviderCheck {
                         seen
                                 + (isLate
                                         ? "Raise contract.visibility-delay."
-                                        : "Give a --wait above " + promised.toSeconds() + "."));
+                                        : "Set --wait to more than " + promised.toSeconds() + "."));
                 return;
             }
             Thread.sleep(Collections.min(List.of(LOOKUP_INTERVAL, testPayment.maxWait())));
@@ -309,18 +320,22 @@ public final class ProviderCheck {
 
     private void checkLookupById(String id) {
         if (!contract.lookup().ways().contains(LookupWay.PROVIDER_ID)) {
-            setFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no lookup by id.");
+            setFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no lookup by ID.");
             return;
         }
-        progress.accept("looking the first refund up by its id");
+        progress.accept("looking up the first refund by its ID");
         ProviderResult found = gateway.find(id);
         if (!found.reports().isEmpty()) {
-            setFinding(Promise.BY_ID, KEPT, "So a refund from the dashboard can be confirmed.");
+            setFinding(
+                    Promise.BY_ID,
+                    KEPT,
+                    "The refund was found, so refunds made in the provider's dashboard can be confirmed.");
         } else {
             setFinding(
                     Promise.BY_ID,
                     BROKEN,
-                    id + ": " + found.outcome().text() + ". Each refund from the dashboard would need two operators. "
+                    id + ": " + found.outcome().text() + ". Two operators would have to confirm each refund made in"
+                            + " the provider's dashboard. "
                             + ADVICE_REPORT_BUG);
         }
     }
@@ -331,19 +346,19 @@ public final class ProviderCheck {
             setFinding(
                     Promise.WEBHOOK,
                     NOT_CHECKABLE,
-                    "Give --listen PORT, and forward the test webhooks there through a tunnel.");
+                    "Add --listen PORT, and forward the test webhooks to that port through a tunnel.");
             return;
         }
         progress.accept("waiting for the first refund's webhook");
         setFinding(
                 Promise.WEBHOOK,
                 BROKEN,
-                "None came for " + id + ". Check its address and events, or give a longer --wait.");
+                "No webhook arrived for " + id + ". Check the webhook's URL and event types, or increase --wait.");
         long end = System.nanoTime() + testPayment.maxWait().toNanos();
         WebhookMessage message = listener.next(testPayment.maxWait());
         for (; message != null; message = listener.next(Duration.ofNanos(end - System.nanoTime()))) {
             if (message instanceof WebhookMessage.Rejected rejected) {
-                setFinding(Promise.WEBHOOK, BROKEN, "One was rejected: " + rejected.why() + ".");
+                setFinding(Promise.WEBHOOK, BROKEN, "A webhook was rejected: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
                     && id.equals(event.refundRef().providerRefundId())) {
                 checkWebhookContent(event, send);
@@ -357,12 +372,12 @@ public final class ProviderCheck {
         setFinding(
                 Promise.WEBHOOK,
                 KEPT,
-                "It is authentic" + (event.isChangeNotice() ? "." : ", and says " + reported.text() + "."));
+                "The webhook is authentic" + (event.isChangeNotice() ? "." : ", and reports " + reported.text() + "."));
         if (!contract.capabilities().readsPayment() && contract.capabilities().webhookIsProof()) {
-            setFinding(Promise.PREREQUISITES, KEPT, "The webhook that ends a refund arrives.");
+            setFinding(Promise.PREREQUISITES, KEPT, "The webhook with the refund's result arrived.");
         }
         if (reported instanceof ProviderOutcome.Mismatch) {
-            setFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT_BUG);
+            setFinding(Promise.AMOUNTS, BROKEN, "The webhook reports " + reported.text() + ". " + ADVICE_REPORT_BUG);
         }
         if (reported instanceof Failed) {
             setFinding(
@@ -372,7 +387,10 @@ public final class ProviderCheck {
         // identifies a refund whose response was lost.
         if (!contract.lookup().findsWithoutId()
                 && !send.providerKey().value().equals(event.refundRef().providerKey())) {
-            setFinding(Promise.LOST_RESPONSE, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT_BUG);
+            setFinding(
+                    Promise.LOST_RESPONSE,
+                    BROKEN,
+                    "The webhook does not include the idempotency key. " + ADVICE_REPORT_BUG);
         }
     }
 

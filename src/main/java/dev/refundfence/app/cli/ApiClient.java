@@ -31,8 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
  * The commands' HTTP client for the API of callers (services that request refunds) or of operators (people). Paths are relative to that
  * API, start with a slash or a question mark, and are percent-encoded. Thread-safe.
  *
- * <p>Every request is sent once. If no response comes, {@link NoResponseException} is thrown, and the application may
- * still have carried the request out. The methods that return JSON also check it with {@link #requireSuccess}.
+ * <p>Every request is sent once. If no response arrives, {@link NoResponseException} is thrown, and the application may
+ * still have processed the request. The methods that return JSON also check it with {@link #requireSuccess}.
  */
 final class ApiClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -125,8 +125,8 @@ final class ApiClient {
     JsonNode requireSuccess(Response response) {
         JsonNode json = response.json();
         if (json.isMissingNode()) {
-            throw new RejectedException(
-                    url + " answered " + response.status() + " and no JSON: is REFUNDS_URL the application's address?");
+            throw new RejectedException(url + " returned status " + response.status()
+                    + " without JSON; check that REFUNDS_URL is the application's address");
         }
         if (!response.isSuccess()) {
             String code = response.code().isEmpty() ? "status " + response.status() : response.code();
@@ -165,11 +165,11 @@ final class ApiClient {
             return Objects.requireNonNull(request.exchange((sent, received) -> readResponse(received, file)));
         } catch (ResourceAccessException failure) {
             String message = failure.getCause() instanceof ConnectException
-                    ? "nobody answers at " + url + "; set REFUNDS_URL to where the application is"
+                    ? "cannot connect to " + url + "; set REFUNDS_URL to the application's address"
                             + LocalStack.orStartOne()
-                    : "no answer from " + url + " to " + method + " " + basePath + path + " ("
+                    : "no response from " + url + " to " + method + " " + basePath + path + " ("
                             + failure.getMostSpecificCause()
-                            + "); it may have been carried out, and repeating it is safe";
+                            + "); the request may have been processed, and it is safe to repeat";
             throw new NoResponseException(message, failure);
         }
     }

@@ -24,10 +24,10 @@ record CallerLogin(String url, String caller, String secret) {
                 .flatMap(LocalStack::callerLogin)
                 .filter(login -> secret == null && (caller == null || caller.equals(login.name())))
                 .map(login -> new CallerLogin(url, login.name(), login.secret()))
-                .orElseThrow(() -> new IllegalArgumentException("which caller asks? Set "
-                        + (caller == null ? "REFUNDS_CALLER to its name" : "")
+                .orElseThrow(() -> new IllegalArgumentException("no caller credentials found. Set "
+                        + (caller == null ? "REFUNDS_CALLER to the caller's name" : "")
                         + (caller == null && secret == null ? " and " : "")
-                        + (secret == null ? "REFUNDS_SECRET to what it signs with" : "")
+                        + (secret == null ? "REFUNDS_SECRET to the caller's signing secret" : "")
                         + LocalStack.orStartOne()));
     }
 

@@ -15,8 +15,8 @@ import tools.jackson.databind.JsonNode;
         name = "cancel",
         mixinStandardHelpOptions = true,
         description = {
-            "Cancels a refund that cannot have been paid, or withdraws a line of a batch.",
-            "If the refund's request has not arrived yet, it is cancelled when it does."
+            "Cancels a refund or a batch line, if it cannot have been paid.",
+            "If the key is unknown, a later request with that key is cancelled on arrival."
         })
 final class Cancel extends PrintingCommand {
 
@@ -26,7 +26,7 @@ final class Cancel extends PrintingCommand {
     @Option(
             names = "--for-caller",
             paramLabel = "NAME",
-            description = "Log in as an operator, and cancel this caller's refund. An unknown key is then an error.")
+            description = "Log in as an operator and cancel this caller's refund. The key must exist.")
     private @Nullable String caller;
 
     @Override
@@ -39,7 +39,7 @@ final class Cancel extends PrintingCommand {
                 TextTables.printFields(out(), response.get("refund"));
             } else {
                 out().println("No refund has the key " + key
-                        + " yet. No request and no line of a batch can pay it now.");
+                        + " yet. The key is now cancelled, so a later request or batch line with it will not be paid.");
             }
         });
     }

@@ -12,16 +12,19 @@ import tools.jackson.databind.JsonNode;
         name = "erase",
         mixinStandardHelpOptions = true,
         description =
-                "Erases a payment's personal content for good. Amounts, ids and keys stay. Needs the role approver.")
+                "Permanently erases a payment's personal data. Amounts, IDs and keys are kept. Requires the approver role.")
 final class Erase extends PrintingCommand {
 
-    @Parameters(paramLabel = "PAYMENT", description = "The caller's id of the payment.")
+    @Parameters(paramLabel = "PAYMENT", description = "The caller's ID for the payment.")
     private String paymentId;
 
-    @Option(names = "--caller", required = true, description = "The payment's caller.")
+    @Option(names = "--caller", required = true, description = "The caller that owns the payment.")
     private String caller;
 
-    @Option(names = "--reason", required = true, description = "For the audit log. Name a ticket, not the person.")
+    @Option(
+            names = "--reason",
+            required = true,
+            description = "Saved in the audit log. Use a ticket number, not the customer's name.")
     private String reason;
 
     @Override

@@ -12,7 +12,7 @@ public final class ExitStatus {
     /** A required service is unavailable. */
     public static final int SERVICE_MISSING = 3;
 
-    /** The work is not finished, and continues after a person has acted, for example by approving a batch. */
+    /** The work continues after an operator acts, for example by approving a batch. */
     public static final int NEEDS_OPERATOR = 4;
 
     private ExitStatus() {}

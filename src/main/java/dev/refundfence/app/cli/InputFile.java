@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 
-/** A command's input, in a file that can be read more than once. {@code name} is what messages call it. */
+/** A command's input, in a file that can be read more than once. {@code name} identifies the input in messages. */
 record InputFile(String name, Path path) {
 
     /**
@@ -27,7 +27,7 @@ record InputFile(String name, Path path) {
         }
         Path file = Path.of(argument);
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is no file; use - to read from a pipe");
+            throw new IllegalArgumentException(file + " is not a file; use - to read from standard input");
         }
         if (!Files.isReadable(file)) {
             throw new IllegalArgumentException(file + " cannot be read; check its permissions");

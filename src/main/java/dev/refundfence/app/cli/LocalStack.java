@@ -79,12 +79,13 @@ public final class LocalStack {
 
     /** Advice to append to an error; empty unless the launcher started this process, because a jar or an image has no {@code up}. */
     static String orStartOne() {
-        return System.getProperty("refunds.home") == null ? "" : ", or start a stack with ./refunds up";
+        return System.getProperty("refunds.home") == null ? "" : ", or start the local stack with ./refunds up";
     }
 
     /**
      * The application's URL, without a trailing slash: {@code REFUNDS_URL}, else the running stack's, else where {@code serve} listens with
-     * this machine's settings. No file can name another host, because a stray {@code application.yml} could then get an operator's password.
+     * this machine's settings. The host is never read from a file, because a stray {@code application.yml} could then send an operator's
+     * password to another host.
      */
     static String applicationUrl(Map<String, String> environment, Path folder) {
         String url = Optional.ofNullable(environment.get("REFUNDS_URL"))
@@ -92,7 +93,7 @@ public final class LocalStack {
                 .orElseGet(() -> urlOnThisMachine(SettingArguments.read()));
         if (!url.matches("https?://[^/?#]+(/[\\w.~-]+)*/*")) {
             throw new IllegalArgumentException(
-                    "REFUNDS_URL must be like http://127.0.0.1:8080, or https://host/path without a query, but is "
+                    "REFUNDS_URL must be a URL without a query, such as http://127.0.0.1:8080 or https://host/path, but is "
                             + url);
         }
         return url.replaceFirst("/+$", "");

@@ -39,14 +39,14 @@ import picocli.CommandLine.Spec;
             GenerateCompletion.class,
             HelpCommand.class
         },
-        footerHeading = "%nOnly in a clone of the sources, by its launcher:%n",
+        footerHeading = "%nAvailable only through the ./refunds script in the repository:%n",
         footer = {
-            "  test [MAVEN-OPTION]  the tests, by ./mvnw verify",
-            "  build                builds what changed",
-            "  mvn ARGUMENT...      runs Maven on the JDK that the launcher found",
-            "  source <(./refunds generate-completion)  completion for your shell",
+            "  test [MAVEN-OPTION]  runs the tests with ./mvnw verify",
+            "  build                builds the project if it has changed",
+            "  mvn ARGUMENT...      runs Maven with a suitable JDK",
+            "  source <(./refunds generate-completion)  enables tab completion in your shell",
             "",
-            "Exit status: 0 done, 1 something is wrong, 2 usage, 3 a needed service is not there."
+            "Exit status: 0 success, 1 failure, 2 usage error, 3 a required service is unavailable."
         })
 public final class Main implements Runnable {
     @Spec
@@ -93,7 +93,7 @@ public final class Main implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Which command?");
+        throw new ParameterException(spec.commandLine(), "Missing command");
     }
 
     /** Prints a short message for an error that the user can fix, and a stack trace for any other. */
@@ -115,7 +115,7 @@ public final class Main implements Runnable {
         return ExitStatus.FAILURE;
     }
 
-    /** Prints the message, less any control characters that it quotes from the user's input, and returns {@code status}. */
+    /** Prints the message without control characters, which could come from the user's input, and returns {@code status}. */
     public static int printError(PrintWriter err, @Nullable String message, int status) {
         ("refunds: " + message).lines().map(TextTables::sanitize).forEach(err::println);
         err.flush();

@@ -16,19 +16,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * Migrates the database. It is a command of its own, so that the serving process never has the password that can alter
+ * Migrates the database. This is a separate command, so that the serving process never has the password that can alter
  * or drop tables.
  */
 @Command(
         name = "migrate",
         mixinStandardHelpOptions = true,
-        description = "Creates or updates the tables and grants the application user its rights. Safe to repeat.",
-        footer = {
-            "Reads the same settings as serve, from arguments, the environment and files. It needs REFUNDS_DB_URL,",
-            "REFUNDS_DB_USER (who gets the rights), REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD,",
-            "or REFUNDS_DB_MIGRATION_PASSWORD_FILE with the path of a file that holds it.",
-            "If the user is bound to a host, also REFUNDS_DB_USER_HOSTS, or REFUNDS_DB_PASSWORD to detect the host."
-        })
+        description = "Creates or updates the database tables. Also grants privileges to the application's"
+                + " database user. Safe to repeat.",
+        footer =
+                "Requires REFUNDS_DB_URL, REFUNDS_DB_USER, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD.")
 final class Migrate implements Callable<Integer> {
 
     @Mixin
@@ -59,7 +56,7 @@ final class Migrate implements Callable<Integer> {
                     : Files.readString(Path.of(db.migrationPasswordFile())).replaceFirst("\\R\\z", "");
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "REFUNDS_DB_MIGRATION_PASSWORD_FILE must name a file that can be read: " + e, e);
+                    "REFUNDS_DB_MIGRATION_PASSWORD_FILE must be the path of a readable file: " + e, e);
         }
     }
 

@@ -20,14 +20,14 @@ record OperatorLogin(String url, String name, String authorization) {
         String url = LocalStack.applicationUrl(environment, stackFolder);
         if (!url.startsWith("https://") && !LOOPBACK_URL.matcher(url).matches()) {
             throw new IllegalArgumentException(
-                    "REFUNDS_URL must begin with https:// unless it names this machine (127.0.0.1, [::1], localhost):"
-                            + " your password would travel unencrypted");
+                    "REFUNDS_URL must start with https:// unless the host is 127.0.0.1, [::1] or localhost;"
+                            + " otherwise your password would be sent unencrypted");
         }
         String token = environment.getOrDefault("REFUNDS_OPERATOR_TOKEN", "").strip();
         if (!token.isEmpty()) {
             if (!token.matches("\\p{Graph}+")) {
                 throw new IllegalArgumentException(
-                        "REFUNDS_OPERATOR_TOKEN must be the access token alone, without Bearer");
+                        "REFUNDS_OPERATOR_TOKEN must contain only the access token, without the Bearer prefix");
             }
             return new OperatorLogin(url, "the owner of a token", "Bearer " + token);
         }
@@ -41,7 +41,7 @@ record OperatorLogin(String url, String name, String authorization) {
                 .filter(operator -> name == null || operator.name().equals(name))
                 .findFirst()
                 .map(operator -> withPassword(url, operator.name(), operator.secret()))
-                .orElseThrow(() -> new IllegalArgumentException("who are you? Set "
+                .orElseThrow(() -> new IllegalArgumentException("no operator credentials found. Set "
                         + (name == null ? "REFUNDS_OPERATOR and " : "")
                         + "REFUNDS_OPERATOR_PASSWORD or REFUNDS_OPERATOR_TOKEN" + LocalStack.orStartOne()));
     }

@@ -26,11 +26,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Makes two tiny refunds of a test payment, and says which of the provider's promises hold.",
+        description = "Makes two tiny test refunds to verify the provider's guarantees.",
         footer = {
-            "It takes the provider's settings as serve does, such as REFUNDS_PROVIDERS_MOLLIE_API_KEY,",
-            "and rejects those of a live account. The output has no secret. Exit status 1 if a promise is broken,",
-            "if the prerequisites are not shown to hold, or if no refund could be made."
+            "Reads the same provider settings as serve, and rejects live accounts.",
+            "Exits with status 1 if a guarantee is broken, or if the prerequisites or amounts could not be verified."
         })
 final class ProviderCheckCommand extends PrintingCommand {
 
@@ -50,25 +49,22 @@ final class ProviderCheckCommand extends PrintingCommand {
             names = "--payment",
             required = true,
             paramLabel = "ID",
-            description = "The provider's id of a captured test payment.")
+            description = "The provider's ID for a captured test payment.")
     private String payment;
 
-    @Option(
-            names = "--currency",
-            paramLabel = "CODE",
-            description = "Its currency, where the provider cannot be asked (Adyen).")
+    @Option(names = "--currency", paramLabel = "CODE", description = "The payment's currency. Required for Adyen.")
     private @Nullable String currency;
 
     @Option(
             names = "--listen",
             paramLabel = "PORT",
-            description = "Take the webhooks on this port of 127.0.0.1, at any path. Adyen needs it.")
+            description = "Receive webhooks on this local port. Required for Adyen.")
     private @Nullable Integer webhookPort;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "For a refund to show, and for its webhook (${DEFAULT-VALUE}).")
+            description = "How long to wait for a refund or its webhook (default: ${DEFAULT-VALUE}).")
     private int waitSeconds = 25;
 
     @Override
@@ -77,8 +73,8 @@ final class ProviderCheckCommand extends PrintingCommand {
         ProviderType type = provider.installedType();
         ProviderSettings settings = provider.settings();
         if (!type.isTest(settings)) {
-            throw new IllegalArgumentException("the check makes refunds, and the settings of " + providerName
-                    + " are not those of a test account");
+            throw new IllegalArgumentException("this check makes refunds, so it requires a test account," + " but "
+                    + providerName + " is not configured with one");
         }
         if (waitSeconds < 1) {
             throw new IllegalArgumentException("--wait must be at least 1");
@@ -122,12 +118,13 @@ final class ProviderCheckCommand extends PrintingCommand {
                 || webhookPort > MAX_PORT
                 || settings.webhookSecrets().isEmpty()) {
             throw new IllegalArgumentException(
-                    "--listen needs a port from 1 to 65535, and the setting webhook-secrets");
+                    "--listen requires a port from 1 to 65535, and the provider's webhook-secrets setting");
         }
         try {
             return new WebhookListener(type.webhookReader(settings), webhookPort);
         } catch (IOException taken) {
-            throw new IllegalArgumentException("--listen needs a free port, which " + webhookPort + " is not", taken);
+            throw new IllegalArgumentException(
+                    "--listen requires a free port, but " + webhookPort + " is in use", taken);
         }
     }
 

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  */
 abstract class ProviderControlsCommand extends PrintingCommand {
 
-    @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name, such as ledger.")
+    @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name.")
     private String provider;
 
     /** The fields to send to the operator API; empty to only show the current controls. */
@@ -42,10 +42,10 @@ abstract class ProviderControlsCommand extends PrintingCommand {
             name = "pause",
             mixinStandardHelpOptions = true,
             description =
-                    "Stops sends to a provider on all instances immediately. Lookups and calls in flight continue.")
+                    "Stops sending refunds to a provider, on all instances. Lookups and calls in flight continue.")
     static final class Pause extends ProviderControlsCommand {
 
-        @Option(names = "--reason", required = true, description = "The reason, for the record.")
+        @Option(names = "--reason", required = true, description = "Saved in the audit log.")
         private String reason;
 
         @Override
@@ -57,11 +57,10 @@ abstract class ProviderControlsCommand extends PrintingCommand {
     @Command(
             name = "resume",
             mixinStandardHelpOptions = true,
-            description =
-                    "Prints the pause of a provider and lifts it. Waiting refunds go out at the provider's rate limit.")
+            description = "Resumes sending refunds to a paused provider.")
     static final class Resume extends ProviderControlsCommand {
 
-        @Option(names = "--reason", required = true, description = "The reason, for the record.")
+        @Option(names = "--reason", required = true, description = "Saved in the audit log.")
         private String reason;
 
         @Override
@@ -76,7 +75,7 @@ abstract class ProviderControlsCommand extends PrintingCommand {
 
             if (current.path("sends_paused").asBoolean()) {
                 body.put("changed_at", current.path("changed_at").asString());
-                printProgress("Lifting this pause:");
+                printProgress("Ending this pause:");
                 TextTables.printFields(spec.commandLine().getErr(), current);
                 spec.commandLine().getErr().flush();
             }
@@ -87,18 +86,18 @@ abstract class ProviderControlsCommand extends PrintingCommand {
     @Command(
             name = "rate-limit",
             mixinStandardHelpOptions = true,
-            description = "Sets or shows a provider's rate limit, shared by all instances.",
-            footer = "The limit holds within a tenth over ten seconds. One second may see twice as many requests.")
+            description = "Sets or shows a provider's rate limit. All instances share the limit.",
+            footer = "Short bursts can reach twice the limit.")
     static final class RateLimit extends ProviderControlsCommand {
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "N",
-                description = "Requests per second, of every kind; omit it to show the limit.")
+                description = "Requests per second. Omit to show the current limit.")
         private @Nullable Double requestsPerSecond;
 
-        @Option(names = "--reason", description = "The reason, for the record; required with N.")
+        @Option(names = "--reason", description = "Saved in the audit log. Required with N.")
         private @Nullable String reason;
 
         @Override
@@ -107,7 +106,7 @@ abstract class ProviderControlsCommand extends PrintingCommand {
                 return Map.of();
             }
             if (reason == null) {
-                throw new ParameterException(spec.commandLine(), "Say why: --reason TEXT");
+                throw new ParameterException(spec.commandLine(), "--reason is required to change the limit");
             }
             return Map.of("requests_per_second", requestsPerSecond, "reason", reason);
         }

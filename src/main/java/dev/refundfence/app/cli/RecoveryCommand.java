@@ -12,31 +12,34 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "recovery",
         mixinStandardHelpOptions = true,
-        description = "Shows, starts or ends recovery mode, in which no refunds are sent because the database may have"
-                + " lost data.",
+        description =
+                "Shows, starts or ends recovery mode. In this mode no refunds are sent, because the database may have lost data.",
         footer = "See docs/how-to/restore.md.")
 final class RecoveryCommand extends PrintingCommand {
 
     private static final String STEPS_AFTER_DATA_LOSS = """
 
             All providers and batches are paused. Continue with step 4 of docs/how-to/restore.md:
-              - Callers repeat their registrations, earlier refunds and disputes, and then their requests and cancels
+              - Have callers resend payment registrations, earlier refunds and disputes, then refund requests and cancellations,
                 in the original order.
-              - Staff repeat their rejections and batch cancels. They re-enter manual payouts, and the desk
+              - Have operators repeat their rejections and batch cancellations, and re-enter manual payouts and any desk
                 refunds that the provider's dashboard does not show.
               - Replay the providers' webhooks, or import their reports.
               - Resume each provider: refunds resume PROVIDER --reason TEXT
-              - At the desk, resume the batches, and resolve the refunds in review.""";
+              - At the desk, resume the batches, and resolve the refunds that need review.""";
 
     static final class Outcome {
-        @Option(names = "--nothing-lost", required = true, description = "After a planned move. Sending resumes.")
+        @Option(
+                names = "--nothing-lost",
+                required = true,
+                description = "Use after a planned database move. Sending resumes.")
         boolean nothingLost;
 
         @Option(
                 names = "--data-lost",
                 required = true,
-                description = "After a restore, or if you are not sure. Pauses all providers and batches, and moves"
-                        + " open refunds that their provider has not accepted to review.")
+                description = "Use after a restore, or if you are not sure. Pauses all providers and batches."
+                        + " Open refunds that the provider has not accepted move to manual review.")
         boolean dataLost;
     }
 
@@ -48,7 +51,7 @@ final class RecoveryCommand extends PrintingCommand {
     @Command(
             name = "status",
             mixinStandardHelpOptions = true,
-            description = "Shows whether recovery mode is on, why, and what to run.")
+            description = "Shows whether recovery mode is on, and why.")
     int status() {
         JsonNode status = ApiClient.forOperator().get("/recovery");
         return print(status, () -> printStatus(status));
@@ -57,16 +60,19 @@ final class RecoveryCommand extends PrintingCommand {
     @Command(
             name = "start",
             mixinStandardHelpOptions = true,
-            description = "Starts recovery mode, for a loss of data that was not detected. Needs an approver.")
-    int start(@Option(names = "--reason", required = true, description = "The reason, for the record.") String reason) {
+            description = "Starts recovery mode manually. Requires the approver role.")
+    int start(@Option(names = "--reason", required = true, description = "Saved in the audit log.") String reason) {
         JsonNode status = ApiClient.forOperator().post("/recovery/start", Map.of("reason", reason));
         return print(status, () -> printStatus(status));
     }
 
-    @Command(name = "end", mixinStandardHelpOptions = true, description = "Ends recovery mode. Needs an approver.")
+    @Command(
+            name = "end",
+            mixinStandardHelpOptions = true,
+            description = "Ends recovery mode. Requires the approver role.")
     int end(
             @ArgGroup(multiplicity = "1") Outcome outcome,
-            @Option(names = "--reason", required = true, description = "The reason, for the record.") String reason) {
+            @Option(names = "--reason", required = true, description = "Saved in the audit log.") String reason) {
         ApiClient api = ApiClient.forOperator();
         if (outcome.dataLost) {
             printProgress("This can take a few minutes if many refunds are open.");

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** The {@code --key=value} arguments of a command that takes the application's settings. A picocli mixin. */
 final class SettingArguments {
 
-    @Parameters(arity = "0..*", paramLabel = "SETTING", description = "--key=value")
+    @Parameters(arity = "0..*", paramLabel = "SETTING", description = "Settings, as --key=value.")
     private List<String> arguments = new ArrayList<>();
 
     /** The settings look like options, which picocli would reject as unknown. */
@@ -26,11 +26,11 @@ final class SettingArguments {
         command.parser().unmatchedOptionsArePositionalParams(true);
     }
 
-    /** Throws an {@link IllegalArgumentException} for an argument that is no setting, which Spring would ignore. */
+    /** Throws an {@link IllegalArgumentException} for an argument that is not a setting, which Spring would ignore. */
     String[] toArray() {
         if (!arguments.stream().allMatch(argument -> argument.matches("(?s)--[^=]+\\.[^=]+=.*|--debug|--trace"))) {
             throw new IllegalArgumentException(
-                    "an argument is neither an option (see --help) nor a setting such as --refunds.lease=20s");
+                    "unknown argument: expected an option (see --help) or a setting such as --refunds.lease=20s");
         }
         return arguments.toArray(String[]::new);
     }
@@ -43,7 +43,7 @@ final class SettingArguments {
     /**
      * Reads what {@code serve} reads, without starting the application: the arguments, the environment, {@code SPRING_APPLICATION_JSON},
      * and files such as {@code application.yml}, with their profiles and imports. Throws an {@link IllegalArgumentException} if a file
-     * that is asked for is missing.
+     * that the settings refer to is missing.
      */
     static Binder read(String... arguments) {
         var environment = new StandardEnvironment();

@@ -23,14 +23,11 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "settlement",
         mixinStandardHelpOptions = true,
-        description = {
-            "Compares a provider's settlement file with our records, and prints the totals and every difference.",
-            "Safe to repeat: the same file changes nothing and gives the current statement."
-        },
+        description =
+                "Compares a provider's settlement file with our records. Prints the totals and each difference. Safe to repeat.",
         footer = {
-            "Takes the reports of Stripe, Adyen and PayPal as they are downloaded, and CSV with the header",
-            "provider_refund_id,amount_minor,currency,status. See docs/how-to/close-the-day.md.",
-            "Exit status: 0 nothing is open, 1 a difference is open, 2 the file is rejected and nothing was stored."
+            "Accepts Stripe, Adyen and PayPal reports, or our own CSV format. See docs/how-to/close-the-day.md.",
+            "Exit status: 0 no open differences, 1 open differences, 2 the file was rejected."
         })
 final class SettlementCommand extends PrintingCommand {
 
@@ -39,31 +36,33 @@ final class SettlementCommand extends PrintingCommand {
 
     private static final long SHOW_PROGRESS_ABOVE_BYTES = 1_000_000;
 
-    @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
+    @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name.")
     private String provider;
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The file; - for standard input.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The file, or - for standard input.")
     private String file;
 
-    @Option(names = "--since", paramLabel = "DAY", description = "Compare from this day on (2026-12-24, UTC).")
+    @Option(names = "--since", paramLabel = "DAY", description = "The first day to compare, such as 2026-12-24 (UTC).")
     private @Nullable String since;
 
     @Option(
             names = "--refunds",
             paramLabel = "N",
-            description = "Reject the file unless it has this many refunds, as the provider's summary shows.")
+            description = "Reject the file unless it contains exactly N refunds.")
     private @Nullable Long expectedRefundCount;
 
-    @Option(names = "--force", description = "Accept a file that seems to be cut off, or to be of another account.")
+    @Option(
+            names = "--force",
+            description = "Accept a file that looks truncated or seems to belong to another account.")
     private boolean force;
 
     @Option(
             names = "--explain",
             paramLabel = "REFUND_ID",
-            description = "Close this refund's open difference; may be repeated. Books nothing.")
+            description = "Mark this refund's difference as explained. Changes no balance.")
     private List<String> refundIdsToExplain = new ArrayList<>();
 
-    @Option(names = "--reason", description = "With --explain: what you found out.")
+    @Option(names = "--reason", description = "The explanation. Required with --explain.")
     private @Nullable String reason;
 
     @Override
@@ -80,7 +79,7 @@ final class SettlementCommand extends PrintingCommand {
         }
         String path = awaitComparison(api, upload(api, input));
         if (isLarge) {
-            printProgress("making the statement");
+            printProgress("preparing the statement");
         }
         JsonNode statement = fetchStatement(api, path);
         if (reason != null) {
@@ -94,7 +93,7 @@ final class SettlementCommand extends PrintingCommand {
     /** The options are checked before the upload, because a wrong one exits with status 2, which promises that nothing was stored. */
     private void checkOptions() {
         if (refundIdsToExplain.isEmpty() != (reason == null)) {
-            throw new IllegalArgumentException("--explain and --reason go together");
+            throw new IllegalArgumentException("--explain and --reason must be used together");
         }
         try {
             Optional.ofNullable(reason).ifPresent(Settlements::requireValidExplanation);
@@ -111,7 +110,7 @@ final class SettlementCommand extends PrintingCommand {
         // A rejected file gets exit status 2 through IllegalArgumentException, because 1 means that the file and our
         // records have an unexplained difference.
         if (response.code().equals(OperatorProblem.FILE_SUSPICIOUS.word())) {
-            throw new IllegalArgumentException(response.detail() + ". If the file is right, add --force");
+            throw new IllegalArgumentException(response.detail() + ". If the file is correct, add --force");
         }
         if (List.of(400, 404, 413, 422).contains(response.status())
                 && !response.code().isEmpty()) {
@@ -132,7 +131,7 @@ final class SettlementCommand extends PrintingCommand {
         for (int polls = 0; !current.path("state").asString().equals(SettlementFile.DONE); polls++) {
             if (current.path("state").asString().equals(SettlementFile.INTERRUPTED)) {
                 throw new RejectedException(
-                        "the application stopped storing the file, and none of it counts; run the same command again");
+                        "the import was interrupted, and the file is ignored; run the same command again");
             }
             if (polls % POLLS_PER_PROGRESS_LINE == 0) {
                 printProgress(current.path("state").asString() + ": "
@@ -155,7 +154,7 @@ final class SettlementCommand extends PrintingCommand {
                             difference.path("provider_refund_id").asString().equals(id))
                     .toList();
             if (found.isEmpty()) {
-                throw new RejectedException("the statement lists no difference of " + id + "; nothing was explained");
+                throw new RejectedException("the statement has no difference for " + id + "; no explanation was saved");
             }
             found.stream()
                     .filter(difference -> difference.path("open").asBoolean())

@@ -38,23 +38,20 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Uploads a file of refund requests as a batch, and polls the batch until it ends or needs an operator (docs/how-to/submit-files.md).
+ * Uploads a file of refund requests as a batch, and polls the batch until it finishes or needs an operator (docs/how-to/submit-files.md).
  * The server keeps all state, so an interrupted command can be run again.
  */
 @Command(
         name = "submit",
         mixinStandardHelpOptions = true,
         description = {
-            "Uploads a file of refunds, shows what it will pay, starts it after you confirm, and saves the result.",
-            "Safe to repeat: the same file is the same batch, which goes on if this command is interrupted."
+            "Uploads a file of refunds as a batch. Shows a preview, starts the batch when you confirm, and saves the result.",
+            "Safe to repeat: the same file always refers to the same batch."
         },
         footer = {
-            "",
-            "The file is CSV or Excel: an export with --map, or the columns operation_key,payment_id,amount,currency.",
-            "See docs/how-to/submit-files.md.",
-            "Exit status: 0 every line is paid or withdrawn; 1 the batch has ended with unpaid lines, or the login is rejected;",
-            "2 the file is rejected, and nothing was stored; 3 no answer; 4 the batch waits for a person.",
-            "After 3 or 4, run the same command again."
+            "See docs/how-to/submit-files.md for the file format.",
+            "Exit status: 0 all lines paid or withdrawn, 1 unpaid lines or another failure, 2 file rejected, 3 no response,"
+                    + " 4 waiting for confirmation or an operator. After 3 or 4, run the command again."
         })
 final class Submit implements Callable<Integer> {
     private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(100);
@@ -65,38 +62,32 @@ final class Submit implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", description = "The file; - for standard input.")
+    @Parameters(paramLabel = "FILE", description = "A CSV or Excel file, or - for standard input.")
     private String file;
 
-    @Option(
-            names = "--yes",
-            description = "Start without asking. Without it and without a terminal, only the preview is shown.")
+    @Option(names = "--yes", description = "Start the batch without a prompt. Required in scripts.")
     private boolean yes;
 
     @Option(
             names = "--confirm",
             paramLabel = "KIND",
             split = ",",
-            description = "The kinds of warning that you confirm, or none. Required if a line has a warning."
-                    + " A line is paid only if all of its warnings are confirmed.")
+            description = "The warnings to accept, or none. A line is paid only if you accept all of its warnings.")
     private @Nullable List<String> confirm;
 
-    @Option(
-            names = "--check-again",
-            description = "If the file was uploaded before, make a new batch of the lines that it has left unpaid.")
+    @Option(names = "--check-again", description = "Create a new batch from the unpaid lines of an earlier upload.")
     private boolean checkAgain;
 
     @Option(
             names = "--map",
             paramLabel = "NAME=VALUE",
-            description = "How to read an export, such as --map provider=stripe --map provider_payment_id_column=id"
-                    + " --map amount=all --map occasion=festival.")
+            description = "How to read an exported file, such as --map provider=stripe.")
     private Map<String, String> mapping = new LinkedHashMap<>();
 
     @Option(
             names = "--result",
             paramLabel = "FILE",
-            description = "Where to save the result (FILE.batch-N.result.csv).")
+            description = "Where to save the result (default: FILE.batch-N.result.csv).")
     private @Nullable Path resultFile;
 
     @Override
@@ -113,17 +104,18 @@ final class Submit implements Callable<Integer> {
             String path = "/batches/" + batch.path("id") + "/check-again";
             batch = awaitCheck(api, api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null))));
         } else if (!isNew && !checkAgain && countWithOutcome(batch, "rejected") > 0) {
-            print("its rejections are those of that upload; if their cause is fixed, add --check-again");
+            print(
+                    "the rejected lines were checked during the earlier upload; if you have fixed the cause, add --check-again");
         }
         if (batch.hasNonNull("source_id")) {
-            print("batch " + batch.path("id") + " has the unpaid lines of batch " + batch.path("source_id"));
+            print("batch " + batch.path("id") + " contains the unpaid lines of batch " + batch.path("source_id"));
         }
 
         if (hasState(batch, "checked")) {
             printPreview(api, batch, confirmed);
             if (batch.path("needs_approval").asBoolean()) {
                 if (batch.at("/preview/totals").isEmpty()) {
-                    print("the batch has nothing to pay, and so nothing to approve");
+                    print("the batch has no lines to pay, so it needs no approval");
                     return reportUnpaidLines(batch, saveResult(api, batch));
                 }
                 print(approvalNeededText(batch));
@@ -151,7 +143,7 @@ final class Submit implements Callable<Integer> {
         try {
             return WarningNames.parse(confirm);
         } catch (IllegalArgumentException unknown) {
-            throw new IllegalArgumentException("--confirm " + unknown.getMessage() + ", or none on its own", unknown);
+            throw new IllegalArgumentException("--confirm " + unknown.getMessage() + ", or just none", unknown);
         }
     }
 
@@ -231,7 +223,7 @@ final class Submit implements Callable<Integer> {
                     if (System.nanoTime() - answeredAt > MAX_TOLERATED_OUTAGE.toNanos()) {
                         throw outage;
                     }
-                    bar.setMessage("no answer; trying again");
+                    bar.setMessage("no response; retrying");
                 }
             }
         }
@@ -253,7 +245,9 @@ final class Submit implements Callable<Integer> {
         for (JsonNode total : preview.path("totals")) {
             print("to pay at " + total.path("provider").asString() + ": " + formatSum(total, List.of(total))
                     + " of " + total.path("payments") + " payments"
-                    + (total.path("balance_covers").asBoolean(true) ? "" : "; the balance there does not cover this"));
+                    + (total.path("balance_covers").asBoolean(true)
+                            ? ""
+                            : "; your balance at the provider does not cover this"));
             printWarnings(total);
             List<JsonNode> unconfirmed = groupsWith(total, warning -> !confirmed.contains(warning));
             if (confirm != null && !batch.path("needs_approval").asBoolean() && !unconfirmed.isEmpty()) {
@@ -265,20 +259,21 @@ final class Submit implements Callable<Integer> {
             print(
                     left.asLong() < 0
                             ? "THIS EXCEEDS THE DAILY LIMIT by " + amount
-                                    + ": the rest would wait until 00:00 UTC, or longer (batches may use nine tenths of the limit)"
+                                    + ": the excess will wait until at least 00:00 UTC (batches may use 90% of the limit)"
                             : "this leaves " + amount + " of today's limit for other batches");
         });
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
         long duplicates = preview.at("/verdicts/duplicate").asLong();
         if (duplicates > 0 && !mapping.isEmpty()) {
-            print("EACH PAYMENT OR ITEM IS REFUNDED ONCE; lines that repeat one and are skipped: " + duplicates);
-            print("  if each line is a ticket, do not start this batch: give the ticket's amount, and add"
-                    + " --map item_column=NAME with the column that tells the tickets apart");
+            print("EACH PAYMENT OR ITEM IS REFUNDED ONCE; duplicate lines that will be skipped: " + duplicates);
+            print(
+                    "  if each line is a separate item, such as a ticket, do not start this batch: specify each item's amount,"
+                            + " and add --map item_column=NAME with the column that identifies the item");
         }
         printLinesWithVerdict(
-                api, batch, "left_out", "lines left out for their status; --map statuses=... chooses others");
-        printLinesWithVerdict(api, batch, "already_refunded", "lines whose whole payment is refunded already");
+                api, batch, "left_out", "lines excluded by their status (change this with --map statuses=...)");
+        printLinesWithVerdict(api, batch, "already_refunded", "lines whose payment is already fully refunded");
         printLinesWithVerdict(api, batch, "rejected", "rejected lines, which will not be paid");
         printLinesWithVerdict(api, batch, "withdrawn", "withdrawn lines, whose keys were cancelled");
         printLinesWithVerdict(api, batch, "needs_confirmation", "lines with warnings");
@@ -350,8 +345,8 @@ final class Submit implements Callable<Integer> {
     // There is no default, because nobody reads the preview when a script runs. Warnings can mean that the whole file
     // was exported again with new keys.
     private static String confirmationNeededText(JsonNode batch) {
-        return "nothing was paid, because lines have warnings; run this again with --confirm=KIND,... to pay the lines"
-                + " with those warnings too, or with --confirm=none to start without these "
+        return "nothing was paid, because some lines have warnings; run this again with --confirm=KIND,..."
+                + " to include the lines with those warnings, or with --confirm=none to start without these "
                 + batch.at("/preview/verdicts/needs_confirmation") + " lines";
     }
 
@@ -360,7 +355,7 @@ final class Submit implements Callable<Integer> {
         if (!Ansi.AUTO.enabled() || file.equals("-")) {
             return false;
         }
-        print("Type yes to pay this:");
+        print("Type yes to send these refunds:");
         return "yes"
                 .equalsIgnoreCase(
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
@@ -376,7 +371,7 @@ final class Submit implements Callable<Integer> {
 
     private static String approvalNeededText(JsonNode batch) {
         return "nothing was paid yet; an approver must approve batch " + batch.path("id") + " at the desk"
-                + (hasWarnings(batch) ? ", and chooses there which warnings to confirm" : "");
+                + (hasWarnings(batch) ? ", and choose which warnings to confirm" : "");
     }
 
     private int reportAndSaveResult(ApiClient api, JsonNode batch) throws IOException {
@@ -392,7 +387,7 @@ final class Submit implements Callable<Integer> {
             print("open refunds, which can still be paid: " + batch.at("/progress/open_refunds"));
         }
         if (countWithOutcome(batch, "needs_person") > 0) {
-            print("an operator must decide: " + formatCounts(batch.at("/progress/needs_person")));
+            print("waiting for an operator: " + formatCounts(batch.at("/progress/needs_person")));
         }
         if (!batch.path("checked_lines").equals(batch.path("lines"))) {
             return ExitStatus.FAILURE;
@@ -403,7 +398,7 @@ final class Submit implements Callable<Integer> {
 
     private int reportUnpaidLines(JsonNode batch, Path result) throws IOException {
         if (batch.path("lines").asLong() == 0) {
-            print("no line is left to check again; a withdrawn line is never offered again");
+            print("there are no unpaid lines to check again; withdrawn lines are never included");
             return ExitStatus.SUCCESS;
         }
 
@@ -411,11 +406,11 @@ final class Submit implements Callable<Integer> {
         long leftOut = batch.at("/preview/verdicts/left_out").asLong();
         long withdrawn = countWithOutcome(batch, "withdrawn");
         if (unpaid > 0) {
-            print("lines not paid: " + unpaid + "; the result says why");
+            print("lines not paid: " + unpaid + "; see the result file for the reasons");
             return ExitStatus.FAILURE;
         }
         print((withdrawn > 0 ? "lines withdrawn: " + withdrawn + "; " : "")
-                + (leftOut > 0 ? "lines left out for their status: " + leftOut + "; " : "")
+                + (leftOut > 0 ? "lines excluded by their status: " + leftOut + "; " : "")
                 + (withdrawn + leftOut > 0 ? "every other line is paid" : "every line is paid"));
         return leftOut == batch.path("lines").asLong() ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
     }
@@ -444,8 +439,8 @@ final class Submit implements Callable<Integer> {
     }
 
     /**
-     * Only the result file shows whether the earlier refund of a known line has succeeded. A skipped line without a refund is not owed: it is
-     * left out, is refunded already, or repeats a line that is counted.
+     * Only the result file shows whether a line that was skipped because its refund already exists was paid. A skipped line without a
+     * refund is not owed: it was excluded by its status, is already refunded, or duplicates another line.
      */
     static long countUnpaidLines(Path resultFile) throws IOException {
         try (CsvFile csv = new CsvFile(TextFiles.open(resultFile))) {

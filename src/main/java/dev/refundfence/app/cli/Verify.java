@@ -17,19 +17,15 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Recomputes our database's derived values, such as sums, from their underlying rows, and reports each difference. It reads the database
- * directly, so
- * that a restored backup can be checked before the application runs on it.
+ * directly, so that a restored backup can be checked before the application runs on it.
  */
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
-        description =
-                "Recomputes our records from their rows and names each difference. Exit status 1 if there is one.",
+        description = "Checks that our database records are consistent. Exits with status 1 if they are not.",
         footer = {
-            "It compares our own tables with each other. Only a settlement file shows what the provider did:",
-            "see the command settlement. Open cases are shown, and do not change the exit status.",
-            "Only reads, and may run beside the application. It finds the database in the same settings as serve",
-            "(REFUNDS_DB_URL, REFUNDS_DB_USER and REFUNDS_DB_PASSWORD), else it takes that of the stack that is up."
+            "Read-only, and safe to run while the application is running. Uses the same database settings as serve.",
+            "To compare our records with the provider's, use the settlement command."
         })
 final class Verify extends PrintingCommand {
 
@@ -58,8 +54,8 @@ final class Verify extends PrintingCommand {
             out.println(differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
             out.println("open cases: " + findings.openCases() + (findings.openCases() == 0 ? "" : "; see the desk"));
 
-            out.println("This compares our own tables. Only a settlement file shows what the provider did:"
-                    + " see the command settlement.");
+            out.println("This check covers only our own tables. To compare them with the provider's records,"
+                    + " use the settlement command.");
         }
         out.flush();
         return differences.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
@@ -72,8 +68,8 @@ final class Verify extends PrintingCommand {
         }
         return LocalStack.findRunning(LocalStack.folder())
                 .flatMap(LocalStack::databaseLogin)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("which database? Set REFUNDS_DB_URL, REFUNDS_DB_USER and"
-                                + " REFUNDS_DB_PASSWORD" + LocalStack.orStartOne()));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "no database is configured. Set REFUNDS_DB_URL, REFUNDS_DB_USER and" + " REFUNDS_DB_PASSWORD"
+                                + LocalStack.orStartOne()));
     }
 }

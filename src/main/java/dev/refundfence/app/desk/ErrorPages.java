@@ -109,7 +109,7 @@ class ErrorPages {
 
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     ModelAndView databaseUnavailable(RuntimeException failure) {
-        LOG.warn("A page failed on the database: {}", failure.getMessage());
+        LOG.warn("A desk page failed with a database error: {}", failure.getMessage());
         return page(databaseFailure(failure));
     }
 

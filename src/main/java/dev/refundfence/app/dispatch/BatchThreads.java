@@ -22,7 +22,8 @@ final class BatchThreads implements SmartLifecycle {
     private static final Duration BATCH_LEASE = Duration.ofSeconds(5);
     private static final Duration COUNT_LIMIT = Duration.ofMinutes(30);
 
-    // Counting 100,000 lines takes seconds, so it may use only a twentieth of the time.
+    // Counting 100,000 lines takes seconds, so pause for 19 times as long after each count. Counting then uses 5% of
+    // the time.
     private static final int PAUSES_PER_COUNT = 19;
 
     private final Transactions transactions;
@@ -86,7 +87,7 @@ final class BatchThreads implements SmartLifecycle {
         try {
             return step.getAsBoolean();
         } catch (RuntimeException e) {
-            LOG.warn("the open batches could not be read, will retry: {}", e.getMessage());
+            LOG.warn("could not load the open batches, will retry: {}", e.getMessage());
             return false;
         }
     }

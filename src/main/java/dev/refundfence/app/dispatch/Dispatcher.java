@@ -35,10 +35,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Paces the work at the providers (docs/explanation/dispatcher.md). {@link Admissions} picks ("admits") the due work for which a provider's
- * rate limit has room. This class starts or wakes the workflow of each admitted refund, and itself runs the admitted lookups that belong
- * to no workflow. A refund whose workflow has a timer is left to that workflow, unless it queues or is overdue. Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the admission expires and
- * the refund is due again. Thread-safe.
+ * Keeps provider calls within the rate limits (docs/explanation/dispatcher.md). {@link Admissions} selects ("admits") the due work that
+ * fits within each provider's rate limit. This class starts or wakes the workflow of each admitted refund, and runs the admitted lookups
+ * that belong to no workflow. If a workflow has a timer for its refund, the dispatcher steps in only when the refund is queued or overdue.
+ * Each instance runs one dispatcher. No backlog is kept in memory: if a start fails or the process dies, the admission expires and the
+ * refund becomes due again. Thread-safe.
  */
 public final class Dispatcher {
 
@@ -120,7 +121,7 @@ public final class Dispatcher {
         try {
             admissions.admitDueWork().forEach(work -> inBackground(() -> dispatch(work)));
         } catch (RuntimeException e) {
-            LOG.warn("the dispatcher's round failed, the next one will retry", e);
+            LOG.warn("the dispatcher could not poll for due work, will retry", e);
             pausedUntilNanos = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
         }
     }
@@ -144,11 +145,12 @@ public final class Dispatcher {
                             "a workflow could not be started, and will be retried: {}",
                             NestedExceptionUtils.getMostSpecificCause(e).toString());
                 } catch (RuntimeException e) {
-                    LOG.warn("admitted work could not be begun, and will be due again", e);
+                    LOG.warn("a refund or lookup could not be started, and will be retried", e);
                 }
             });
         } catch (RejectedExecutionException stopped) {
-            LOG.info("this instance is stopping, so an admitted refund is left to the next dispatcher");
+            LOG.info(
+                    "this instance is shutting down, so a due refund is left for another instance or the next startup");
         }
     }
 
@@ -184,7 +186,7 @@ public final class Dispatcher {
         try {
             run = client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).describe();
         } catch (WorkflowNotFoundException none) {
-            LOG.debug("refund {} has no run", key, none);
+            LOG.debug("refund {} has no workflow run", key, none);
             return null;
         }
         boolean hasNoWorker = !run.getTaskQueue().equals(TaskQueues.REFUNDS);
@@ -196,8 +198,8 @@ public final class Dispatcher {
         return isStuck ? run : null;
     }
 
-    // Temporal on MySQL may return the run of Ab1 for aB1. That is a stale copy, which seems to wait for a worker
-    // forever.
+    // Temporal on MySQL may ignore case in workflow IDs, and return the run of Ab1 when asked for aB1. That result is a
+    // stale copy, which appears to wait for a worker forever.
     private static boolean isRunOf(RefundKey key, WorkflowExecutionDescription run) {
         return run.getExecution().getWorkflowId().equals(WorkflowIds.forRefund(key));
     }
@@ -207,7 +209,7 @@ public final class Dispatcher {
         boolean isCancelRequested = isRunOf(key, stuck)
                 && stuck.getRawDescription().getWorkflowExtendedInfo().getCancelRequested();
         if (isCancelRequested) {
-            // Before the new run starts, because it could send the refund at once.
+            // Before the new run starts, because it could send the refund immediately.
             withdrawals.cancelFromWorkflow(key);
         }
         try {
@@ -216,7 +218,7 @@ public final class Dispatcher {
                             .build())
                     .terminate(
                             "The refund continues in a new run with the same id, because this run did not claim it in time.");
-            LOG.warn("the run of refund {} did not claim it and is replaced", key);
+            LOG.warn("the workflow run of refund {} did not claim the refund in time, and is being replaced", key);
             startOrWake(refund);
             if (isCancelRequested) {
                 // A refund that is still claimed could not be cancelled above. The new run looks it up first, and then
@@ -224,7 +226,7 @@ public final class Dispatcher {
                 client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).cancel();
             }
         } catch (WorkflowNotFoundException ended) {
-            LOG.debug("the run of refund {} has ended meanwhile", key, ended);
+            LOG.debug("the workflow run of refund {} has already closed", key, ended);
         }
     }
 

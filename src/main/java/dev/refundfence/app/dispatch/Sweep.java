@@ -1,11 +1,11 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.engine.batch.WaitingFiles;
+import dev.refundfence.engine.batch.PendingUploads;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.intake.RejectedRequests;
-import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import org.slf4j.Logger;
@@ -24,16 +24,16 @@ final class Sweep {
 
     private final LowBalances lowBalances;
     private final OrphanMatcher orphanMatcher;
-    private final PersonalContent personalContent;
-    private final WaitingFiles waitingFiles;
+    private final PersonalDataEraser personalContent;
+    private final PendingUploads waitingFiles;
     private final RejectedRequests rejectedRequests;
 
-    Sweep(Transactions transactions, PersonalContent personalContent) {
+    Sweep(Transactions transactions, PersonalDataEraser personalContent) {
 
         this.lowBalances = new LowBalances(transactions);
         this.orphanMatcher = new OrphanMatcher(transactions);
         this.personalContent = personalContent;
-        this.waitingFiles = new WaitingFiles(transactions);
+        this.waitingFiles = new PendingUploads(transactions);
         this.rejectedRequests = new RejectedRequests(transactions);
     }
 
@@ -46,19 +46,19 @@ final class Sweep {
         try {
             int pages = 0;
             while (pages++ < MAX_PAGES && lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
-                LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
+                LOG.debug("released a full page of refunds after a top-up, continuing with the next page");
             }
 
             int matched = orphanMatcher.matchNext(PAGE_SIZE);
             if (matched > 0) {
-                LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
+                LOG.info("matched {} provider events that arrived before their refund was stored", matched);
             }
             personalContent.eraseNextExpired();
             waitingFiles.deleteExpired();
             rejectedRequests.deleteResolved();
 
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
+            LOG.warn("periodic housekeeping failed, will retry: {}", e.getMessage());
         }
     }
 }

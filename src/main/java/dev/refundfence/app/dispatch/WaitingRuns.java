@@ -29,7 +29,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps Temporal's UI true for waiting refunds that the dispatcher does not wake. No payment depends on it. Instances need no coordination.
+ * Keeps Temporal's UI up to date for waiting refunds that the dispatcher does not wake. Refunds are paid correctly without this class.
+ * Instances need no coordination.
  */
 @Component
 final class WaitingRuns {
@@ -83,19 +84,19 @@ final class WaitingRuns {
 
     private void startIfMissing(ValidRefundRequest refund) {
         if (RefundStarts.startIfMissing(client, refund)) {
-            LOG.info("the run of refund {} was terminated, and a new one has started", refund.key());
+            LOG.info("the workflow run of refund {} was terminated, so a new run was started", refund.key());
         }
     }
 
     private static void logFailure(String kindOfRuns, RuntimeException e) {
-        // The embedded test server can list no runs, and has no UI that could show them.
+        // The embedded test server cannot list runs, and has no UI that could show them.
         boolean isEmbedded = Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
         LOG.atLevel(isEmbedded ? Level.DEBUG : Level.WARN)
-                .log("the {} runs could not be checked, will retry: {}", kindOfRuns, e.getMessage());
+                .log("could not check the {} workflow runs, will retry: {}", kindOfRuns, e.getMessage());
     }
 
     /**
-     * Wakes the runs that show another wait than their refund has now. For example, an operator approves a refund of 30.00 while sends are
+     * Wakes the runs whose displayed wait reason is out of date. For example, an operator approves a refund of 30.00 while sends are
      * paused. The dispatcher wakes its run only after the pause, and until then Temporal's UI would say that it awaits its approval.
      */
     // At a fixed rate, because all tasks with a fixed delay share one thread, which must not wait for Temporal.
@@ -104,7 +105,7 @@ final class WaitingRuns {
             initialDelayString = "${refunds.admission-timeout:15s}")
     void refreshNextPage() {
         try {
-            // The first failure ends the page, because each try takes a minute while Temporal is partly away.
+            // Stop at the first failure, because each call can take a minute during a partial Temporal outage.
             listNextPage().forEach(this::refresh);
         } catch (DatabaseFailedException | StatusRuntimeException | WorkflowServiceException e) {
             logFailure("waiting", e);
@@ -118,7 +119,7 @@ final class WaitingRuns {
                 .setPageSize(pageSize)
                 .setNextPageToken(nextPage)
                 .build();
-        // If Temporal rejects the token, the next pass begins at the first page.
+        // If Temporal rejects the token, the next pass starts at the first page.
         nextPage = ByteString.EMPTY;
         var page = client.getWorkflowServiceStubs().blockingStub().listWorkflowExecutions(request);
         nextPage = page.getNextPageToken();

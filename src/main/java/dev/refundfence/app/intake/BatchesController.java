@@ -51,9 +51,9 @@ class BatchesController {
     /**
      * The request to start paying a batch.
      *
-     * @param digest The {@code digest} that came with the batch's preview. It confirms that you have seen what will be paid.
-     * @param confirm The warnings of the preview that you confirm, such as {@code may_be_paid}. A line is paid only if all of its warnings
-     *     are confirmed. The other lines with warnings go to the operators' inbox.
+     * @param digest The {@code digest} from the batch's preview. Sending it confirms that you have seen what will be paid.
+     * @param confirm The warnings from the preview that you confirm, such as {@code may_be_paid}. A line is paid only if you confirm all of
+     *     its warnings. Lines with unconfirmed warnings go to the operators' inbox.
      */
     record StartBody(
             String digest,
@@ -72,10 +72,9 @@ class BatchesController {
             List<@Nullable String> confirm) {}
 
     /**
-     * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file
-     * itself, as CSV or Excel, with at most 256 MiB. For an export with columns of its own, the query says how to read it. The same bytes,
-     * read in the same way, give the same batch, unless that was cancelled.
-     * For a new preview of its rejected lines, check it again.
+     * Uploads a file of refunds, which is then validated in the background. Nothing is paid until you start the batch. Send the CSV or
+     * Excel file as the request body, up to 256 MiB. If the file is an export from another system, map its columns with the query
+     * parameters. Uploading the same file with the same mapping returns the existing batch, unless that batch was cancelled.
      *
      * @param name The file's name, for display.
      */
@@ -98,14 +97,14 @@ class BatchesController {
         return api.upload(toCaller(caller), name, file.open(), mapping);
     }
 
-    /** Lists batches, the newest first. */
+    /** Lists batches, newest first. */
     @GetMapping
     @Operation(operationId = "listBatches", summary = "List batches, newest first")
     BatchPage list(Principal caller, @Valid @ParameterObject BatchPageQuery page) {
         return api.list(toCaller(caller), page);
     }
 
-    /** Shows a batch with its preview and its progress. */
+    /** Retrieves a batch with its preview and progress. */
     @GetMapping("/{id}")
     @Operation(operationId = "getBatch", summary = "Get a batch with its preview and progress")
     BatchResponse show(Principal caller, @PathVariable String id) {
@@ -113,9 +112,9 @@ class BatchesController {
     }
 
     /**
-     * Lists the checked lines of a batch.
+     * Lists the validated lines of a batch.
      *
-     * @param verdict Only lines with this verdict, such as {@code rejected} or {@code needs_confirmation}.
+     * @param verdict Only return lines with this validation result, such as {@code rejected} or {@code needs_confirmation}.
      */
     @GetMapping("/{id}/lines")
     @Operation(operationId = "listBatchLines", summary = "List a batch's lines, for example the rejected ones")
@@ -127,9 +126,12 @@ class BatchesController {
         return api.lines(toCaller(caller), id, verdict, page);
     }
 
-    /** Starts to pay a checked batch. If it has {@code needs_approval}, only an operator with the role approver can start it, at the desk. */
+    /**
+     * Starts paying a validated batch. If {@code needs_approval} is true, an operator with the approver role must start the batch in the
+     * desk instead.
+     */
     @PostMapping("/{id}/start")
-    @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
+    @Operation(operationId = "startBatch", summary = "Start paying a validated batch")
     BatchResponse start(Principal caller, @PathVariable String id, @RequestBody StartBody body) {
         return api.start(toCaller(caller), id, body.digest(), parseConfirm(body));
     }
@@ -143,8 +145,9 @@ class BatchesController {
     }
 
     /**
-     * Makes a new batch of the lines that this one has left unpaid, and responds with that. It is checked in the background, and pays nothing
-     * until it is started. A line whose refund has ended unpaid gets a successor key. A batch that has not started is cancelled.
+     * Creates and returns a new batch from this batch's unpaid lines. The new batch is validated in the background, and pays nothing until
+     * you start it. If a line's refund finished without being paid, the line gets a new operation key. If the original batch was never
+     * started, it is cancelled.
      */
     @PostMapping("/{id}/check-again")
     @Operation(operationId = "checkBatchAgain", summary = "Check a batch's unpaid lines again, as a new batch")
@@ -153,8 +156,8 @@ class BatchesController {
     }
 
     /**
-     * Pauses the batch: it submits no further line until it is resumed. The refunds that {@code progress.open_refunds} counts can still be
-     * paid.
+     * Pauses the batch, so that it submits no more lines until it is resumed. Refunds that were already submitted can still be paid;
+     * {@code progress.open_refunds} counts them.
      */
     @PostMapping("/{id}/pause")
     @Operation(operationId = "pauseBatch", summary = "Pause a batch")
@@ -162,7 +165,7 @@ class BatchesController {
         return api.pause(toCaller(caller), id);
     }
 
-    /** Resumes a paused batch. If an operator has paused it, only an operator can resume it. */
+    /** Resumes a paused batch. If an operator paused the batch, only an operator can resume it. */
     @PostMapping("/{id}/resume")
     @Operation(operationId = "resumeBatch", summary = "Resume a paused batch")
     BatchResponse resume(Principal caller, @PathVariable String id) {
@@ -170,8 +173,8 @@ class BatchesController {
     }
 
     /**
-     * Stops the batch for good, and cancels its refunds that cannot have been paid. {@code progress.open_refunds} counts the others, which
-     * can still be paid. To stop one line, cancel its operation key instead.
+     * Stops the batch permanently, and cancels each of its refunds that cannot have been paid yet. Its other open refunds can still be
+     * paid; {@code progress.open_refunds} counts them. To stop a single line, cancel its operation key instead.
      */
     @PostMapping("/{id}/cancel")
     @Operation(operationId = "cancelBatch", summary = "Cancel a batch")
@@ -179,7 +182,7 @@ class BatchesController {
         return api.cancel(toCaller(caller), id);
     }
 
-    /** Downloads the uploaded file with the present outcome on each line, at any time after the check. */
+    /** Downloads the uploaded file with each line's current outcome. Available once the batch is validated. */
     @GetMapping("/{id}/result")
     @Operation(operationId = "getBatchResult", summary = "Download the file with an outcome on each line")
     @ApiResponse(

@@ -32,16 +32,16 @@ record BearerKeys(Map<String, String> callersByKeyHash, boolean allowPlainHttp)
         if (!allowPlainHttp && RequestSecurityChecks.checkTls(request) != null) {
             throw new ProblemException(
                     IntakeProblem.HTTPS_REQUIRED,
-                    "a bearer key is taken only over https or from this machine, and one that was sent in the clear"
-                            + " should be replaced; behind a TLS proxy set server.forward-headers-strategy=native");
+                    "bearer keys require HTTPS, except from localhost. Replace any key that was sent unencrypted. Behind a TLS"
+                            + " proxy, set server.forward-headers-strategy=native");
         }
         Matcher key = BEARER_HEADER.matcher(header);
         String caller = key.matches() ? callersByKeyHash.get(Sha256.hex(key.group(1))) : null;
         if (caller == null) {
             throw new ProblemException(
                     IntakeProblem.BEARER_KEY_INVALID,
-                    "Authorization must be Bearer and a key of at least 32 characters, whose SHA-256 is one of"
-                            + " refunds.callers.<caller>.bearer-key-hashes");
+                    "send Authorization: Bearer <key>. The key must have at least 32 characters, and its SHA-256 hash must be"
+                            + " listed in refunds.callers.<caller>.bearer-key-hashes");
         }
         return caller;
     }

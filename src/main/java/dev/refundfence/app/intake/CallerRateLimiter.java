@@ -45,7 +45,7 @@ final class CallerRateLimiter implements CallerRequestLimits {
         if (!spent.isConsumed()) {
             throw new ProblemException(
                     IntakeProblem.RATE_LIMITED,
-                    "this caller sends too many requests; wait for as long as Retry-After says, then send the same request again",
+                    "too many requests; retry the same request after the delay in the Retry-After header",
                     Duration.ofNanos(spent.getNanosToWaitForRefill()));
         }
         bulkhead.acquireForRequest(Bulkhead.Principal.caller(caller), request);

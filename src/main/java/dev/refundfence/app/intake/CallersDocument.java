@@ -74,14 +74,15 @@ class CallersDocument {
                 new IntegerSchema()
                         .format("int64")
                         .description(
-                                "Only with exceeds_refundable: what was left of the payment when this key was first rejected."));
+                                "The payment's refundable balance when this key was first rejected. Present only with exceeds_refundable."));
         ApiDocumentCustomizer.requireSignature(document);
         document.schemaRequirement(
                         "bearerKey",
                         new SecurityScheme()
                                 .type(SecurityScheme.Type.HTTP)
                                 .scheme("bearer")
-                                .description("For a caller that has a bearer key; only over TLS or loopback"))
+                                .description(
+                                        "An alternative to signing requests. Requires HTTPS, except from localhost."))
                 .addSecurityItem(new SecurityRequirement().addList("bearerKey"));
         document.schema(
                 "RefundState", stringEnum(Stream.of(RefundState.values()).map(RefundState::word)));
@@ -103,7 +104,7 @@ class CallersDocument {
                                 "paid_another_way",
                                 "cancelled")
                         .map(type -> "refund." + type));
-        addWebhookEvent(document, "Outflow", Stream.of("outside.booked", "outside.reversed"));
+        addWebhookEvent(document, "Outflow", Stream.of("external.recorded", "external.reversed"));
         addWebhookEvent(document, "Batch", Stream.of("batch.finished"));
     }
 
@@ -151,7 +152,7 @@ class CallersDocument {
         document.schema(eventSubject + "Event", event.required(List.of("type", "timestamp", "data")));
         Operation post = new Operation()
                 .operationId("on" + eventSubject + "Event")
-                .summary("Sent to the caller's receiver, signed as in Standard Webhooks")
+                .summary("Sent to your webhook endpoint, signed according to the Standard Webhooks specification")
                 .security(List.of())
                 .requestBody(new RequestBody()
                         .required(true)

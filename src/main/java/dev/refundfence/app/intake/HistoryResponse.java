@@ -6,36 +6,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund's history for its caller, oldest first. It omits operator and worker names, operators' notes and providers'
- * raw responses.
+ * A refund's history, oldest first. It does not include the names of operators or workers, operators' notes, or raw provider responses.
  *
- * @param transitions Its changes of state.
- * @param attempts Each time that a worker claimed the refund to call its provider.
- * @param observations What the provider said about it.
+ * @param transitions The refund's state changes.
+ * @param attempts One entry for each time that a worker claimed the refund to call the provider.
+ * @param observations The provider's responses and reports about the refund.
  */
 record HistoryResponse(List<Transition> transitions, List<Attempt> attempts, List<Observation> observations) {
 
     /**
-     * A change of state.
+     * A state change.
      *
-     * @param fromState The state before. The first change has none.
-     * @param toState The state after.
-     * @param attempt The number of the refund's latest claim by a worker at that time.
-     * @param cause What caused it (see docs/reference/state-machine.md).
-     * @param at When it happened.
+     * @param fromState The previous state. Absent for the first change.
+     * @param toState The new state.
+     * @param attempt The refund's attempt number at the time of the change.
+     * @param cause The cause of the change (see docs/reference/state-machine.md).
+     * @param at When the state changed.
      */
     record Transition(@Nullable String fromState, String toState, long attempt, String cause, Instant at) {}
 
     /**
-     * One claim: a worker's exclusive right to make one call to the provider for this refund.
+     * One attempt, in which a worker claims the exclusive right to make one provider call for this refund.
      *
-     * @param attempt The claim's number.
-     * @param kind Either {@code "send"} (ask the provider to pay) or {@code "reconcile"} (ask what became of a send).
+     * @param attempt The attempt number.
+     * @param kind Either {@code "send"} (submit the refund to the provider) or {@code "reconcile"} (check its status with the provider).
      * @param claimedAt When the refund was claimed.
-     * @param calledAt When the call began.
-     * @param outcome The result of the call.
-     * @param endedAt When the claim ended.
-     * @param endedAs How the claim ended.
+     * @param calledAt When the provider call started.
+     * @param outcome The result of the provider call.
+     * @param endedAt When the attempt ended.
+     * @param endedAs How the attempt ended.
      */
     record Attempt(
             long attempt,
@@ -47,18 +46,18 @@ record HistoryResponse(List<Transition> transitions, List<Attempt> attempts, Lis
             @Nullable String endedAs) {}
 
     /**
-     * One stored report of the provider about the refund, such as a response or a webhook.
+     * One report from the provider about the refund, such as an API response or a webhook.
      *
-     * @param kind Where it came from: {@code "send"}, {@code "lookup"}, {@code "event"} (a webhook) or
-     *     {@code "settlement"}.
-     * @param attempt The number of the claim whose call got this response.
-     * @param outcome What it means for the refund, in this service's provider-independent terms.
-     * @param providerRefundId The provider's id of the refund that it names.
-     * @param statusWord The provider's own word for the status.
-     * @param amountMinor The amount that it names.
-     * @param currency The currency of that amount.
-     * @param isProof Whether it can decide the refund's outcome. If not, it only makes us ask the provider.
-     * @param receivedAt When it was stored.
+     * @param kind The source of the report: {@code "send"}, {@code "lookup"}, {@code "event"} (a webhook) or {@code "settlement"}.
+     * @param attempt The number of the attempt that received this response.
+     * @param outcome The refund's status according to this report, in terms that are the same for all providers.
+     * @param providerRefundId The provider's refund ID in the report.
+     * @param statusWord The status exactly as the provider reported it.
+     * @param amountMinor The reported amount.
+     * @param currency The currency of the reported amount.
+     * @param isProof Whether this report is enough to decide the refund's outcome. If false, the report only triggers a check with the
+     *     provider.
+     * @param receivedAt When the report was stored.
      */
     record Observation(
             String kind,

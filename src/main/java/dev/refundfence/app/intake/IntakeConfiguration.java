@@ -58,7 +58,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class IntakeConfiguration implements WebMvcConfigurer {
 
     /**
-     * Always responds with JSON, whatever the Accept header says: otherwise Spring could answer 406 (Not Acceptable) to a request whose
+     * Always responds with JSON, whatever the Accept header says: otherwise Spring could return 406 (Not Acceptable) to a request whose
      * refund it has already stored. Only the actuator negotiates the format.
      */
     @Override

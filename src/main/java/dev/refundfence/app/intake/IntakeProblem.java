@@ -6,107 +6,68 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
 import java.time.Duration;
 
-/** The problem codes of the callers' API, in the order in which they are checked. */
+/** The error codes of the callers' API, in the order in which they are checked. */
 enum IntakeProblem implements ProblemCode {
     /**
-     * A bearer key came from another machine without TLS. Use https, and replace that key. Behind a TLS proxy, set
+     * A bearer key was sent without TLS. Use HTTPS, and replace the key. Behind a TLS proxy, set
      * {@code server.forward-headers-strategy=native}.
      */
-    HTTPS_REQUIRED(403, "TLS required"),
-    /**
-     * The bearer key is malformed or unknown. Send a key of at least 32 characters whose SHA-256 is in the caller's
-     * {@code bearer-key-hashes}.
-     */
+    HTTPS_REQUIRED(403, "HTTPS required"),
+    /** The bearer key is malformed or unknown. Check that its SHA-256 hash is in the {@code bearer-key-hashes} setting. */
     BEARER_KEY_INVALID(401, "Bearer key invalid"),
-    /**
-     * The caller is over its {@code requests-per-second}. Wait as {@code Retry-After} says, and send the same request
-     * again.
-     */
+    /** You exceeded your {@code requests-per-second} limit. Retry the same request. */
     RATE_LIMITED(429, "Too many requests"),
-    /** The caller's name or the operation key is malformed. Use a key of 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. */
+    /** The caller name or operation key is malformed. Use the format described in {@code detail}. */
     IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
-    /**
-     * A field is malformed, the provider does not take it, or the provider cannot have a payment with this id or amount. Fix the field that
-     * {@code detail} names.
-     */
+    /** A field is malformed, or the provider does not support it. Fix the field named in {@code detail}. */
     BODY_INVALID(400, "Body invalid"),
-    /**
-     * The idempotency key was already used with another payment, seller, amount or currency, or with other fields for the provider. Read {@code detail}, which
-     * names the stored refund and its state. A new key requests a second refund.
-     */
+    /** The idempotency key was already used with different parameters. Check the existing refund. A new key creates a second refund. */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
-    /**
-     * The request cannot be stored, and its key was cancelled by you or dismissed by an operator. Nothing is ever paid under this key. Treat
-     * the refund as cancelled, and stop retrying.
-     */
+    /** You or an operator cancelled this idempotency key, so it will never be paid. Treat the refund as cancelled, and stop retrying. */
     OPERATION_KEY_CANCELLED(422, "Operation key cancelled"),
     /**
-     * This caller has registered no such payment, or the provider shows no captured payment of this id. Register it or check its id, and
-     * retry with the same key.
+     * The payment is not registered, or the provider has not captured it. Check the ID or register the payment, then retry with the same
+     * key.
      */
-    PAYMENT_UNKNOWN(422, "Payment unknown"),
-    /** The payment was taken in another currency. Fix the currency, and use the same key. */
-    CURRENCY_MISMATCH(422, "Currency differs from the payment's"),
-    /**
-     * The provider is not configured, or not with this account. Check both. If it is still being added, retry later
-     * with the same key.
-     */
-    PROVIDER_UNKNOWN(422, "Provider unknown"),
-    /**
-     * The provider had to be asked about the payment, and has not answered or has rejected our credentials. Nothing was stored. Wait as {@code Retry-After} says, and send
-     * the same request again.
-     */
+    PAYMENT_UNKNOWN(422, "Payment not found"),
+    /** The payment is in a different currency. Fix the currency, and retry with the same key. */
+    CURRENCY_MISMATCH(422, "Currency mismatch"),
+    /** The provider or its account is not configured. Check both, and retry with the same key. */
+    PROVIDER_UNKNOWN(422, "Provider not configured"),
+    /** The payment could not be fetched from the provider, so nothing was stored. Retry the same request. */
     PROVIDER_UNAVAILABLE(503, "Provider unavailable"),
     /**
-     * The payment's {@code earlier_refunds} exceed what was captured, contradict the provider, name a refund of another payment, or list a key that nothing shows as paid. Nothing
-     * was stored. Fix the entry that {@code detail} names, and ask for no refund of this payment until then.
+     * The {@code earlier_refunds} do not match the payment or the provider's records. Fix the entry named in {@code detail} before you
+     * refund this payment.
      */
     HISTORY_INVALID(422, "Earlier refunds invalid"),
-    /** The currency is not an ISO 4217 code, is not money, or was withdrawn before 2019. Use the currency that the provider shows for the payment. */
+    /** The currency is not a supported ISO 4217 code. Use the payment's currency. */
     CURRENCY_INVALID(422, "Currency invalid"),
-    /**
-     * The amount is not positive, is too large, or cannot be expressed at the provider. Fix it, and use the same key.
-     */
+    /** The amount is out of range, or the provider cannot represent it. Fix the amount, and retry with the same key. */
     AMOUNT_INVALID(422, "Amount invalid"),
     /**
-     * The payment's balance is not the request's {@code seen_refundable_minor}, so this refund may have been made under another key. Every
-     * repeat with this idempotency key is rejected too. Have a person check the payment's refunds before you ask with a new key.
+     * The refundable balance differs from {@code seen_refundable_minor}, so the customer may already have been refunded. Have someone check
+     * the payment's refunds before you use a new key.
      */
-    BALANCE_CHANGED(422, "Balance differs from the one that was seen"),
+    BALANCE_CHANGED(422, "Refundable balance changed"),
     /**
-     * The amount is more than is left of the payment. The error's {@code refundable_minor} says how much was left. Request a smaller amount with
-     * a new key, because every repeat with this key gets the same error.
+     * The amount exceeds the refundable balance, which the error returns as {@code refundable_minor}. Request a smaller amount with a new
+     * key.
      */
-    EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
-    /**
-     * Too little is left of the payment for now: another refund awaits an approval or a review, or a webhook, a file or one operator says that money
-     * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund.
-     * Retry later, with the same key.
-     */
-    BALANCE_RESERVED(422, "More than what is left of the payment for now"),
-    /**
-     * The amount is more than the caller may still refund today in this currency. Retry with the same key after 00:00
-     * UTC, or when the limit is raised.
-     */
-    DAILY_LIMIT_EXCEEDED(422, "More than the caller may refund today"),
-    /**
-     * Your payment id already names another payment, the provider's payment is registered under another id or by another caller, or
-     * the payment can no longer be corrected in this way. Read {@code detail}, and register each payment under one id only.
-     */
-    PAYMENT_CONFLICT(409, "Payment exists and differs"),
-    /** The provider may have taken the refund, so it cannot be cancelled. Wait for its outcome. */
-    ALREADY_SENT(409, "Refund already begun"),
-    /** The refund has ended, so it cannot be cancelled. Read its state. */
-    ALREADY_CLOSED(409, "Refund already closed"),
-    /**
-     * The refund cannot be cancelled now, for example because a worker is processing it. Wait as
-     * {@code Retry-After} says, and try again.
-     */
+    EXCEEDS_REFUNDABLE(422, "Amount exceeds the refundable balance"),
+    /** Another refund that is unfinished or unconfirmed has reserved part of the balance. Retry later with the same key. */
+    BALANCE_RESERVED(422, "Refundable balance is reserved"),
+    /** The refund would exceed your daily limit for this currency. Retry with the same key after 00:00 UTC. */
+    DAILY_LIMIT_EXCEEDED(422, "Daily limit exceeded"),
+    /** The request conflicts with a payment that is already registered. See {@code detail}. Register each payment under one ID only. */
+    PAYMENT_CONFLICT(409, "Payment conflict"),
+    /** The refund was already sent to the provider and cannot be cancelled. Wait for the result. */
+    ALREADY_SENT(409, "Refund already sent"),
+    /** The refund is in a final state and cannot be cancelled. Check its {@code state}. */
+    ALREADY_CLOSED(409, "Refund already finished"),
+    /** The refund is being processed and cannot be cancelled right now. Retry the cancellation. */
     IN_PROGRESS(409, "Refund in progress"),
-    /**
-     * Recovery mode is on because the database may have lost data, and nothing was changed. Send the same request again after an approver
-     * has ended it (see docs/how-to/restore.md).
-     */
+    /** The service is in recovery mode, so nothing was changed. Retry after an operator ends recovery mode (see docs/how-to/restore.md). */
     RECOVERY_MODE(503, "Recovery mode");
 
     private final int status;
@@ -117,7 +78,7 @@ enum IntakeProblem implements ProblemCode {
         this.title = title;
     }
 
-    /** Turns the store's rejection of a refund or payment into an HTTP problem with the same code. */
+    /** Converts the engine's rejection of a refund or payment to an HTTP error with the same code. */
     static ProblemException of(RejectionCode code, String message) {
         return new ProblemException(
                 valueOf(code.name()),
@@ -125,7 +86,7 @@ enum IntakeProblem implements ProblemCode {
                 code == RejectionCode.PROVIDER_UNAVAILABLE ? Duration.ofSeconds(1) : null);
     }
 
-    /** As above, with the field {@code refundable_minor} if the rejection has it. */
+    /** Converts a rejection to an HTTP error, and adds {@code refundable_minor} if the rejection has that amount. */
     static ProblemException of(IntakeResult.Rejected rejected) {
         ProblemException problem = of(rejected.code(), rejected.message());
         if (rejected.refundableMinor() != null) {

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The feed of outcomes, for a caller that follows many refunds. */
+/** The outcome feed, which lets a caller track many refunds without polling each of them. */
 @RestController
 @PreAuthorize("hasRole('CALLER')")
 class OutcomesController {
@@ -22,10 +22,11 @@ class OutcomesController {
     }
 
     /**
-     * Lists the refunds that have ended, or got another outcome, since the cursor. An outcome is listed from a minute after it has happened.
+     * Lists the refunds that have finished, or whose outcome has changed, since the cursor. An outcome appears in the list after a delay of
+     * one minute.
      *
-     * @param cursor The {@code next_cursor} of the page before. Without one that can be continued, the response has {@code gap} set and a
-     *     cursor that can.
+     * @param cursor The {@code next_cursor} from the previous page. If the cursor is missing or no longer valid, the response has
+     *     {@code gap} set to true and includes a new cursor.
      */
     @GetMapping("/v1/outcomes")
     @Operation(operationId = "listOutcomes", summary = "List refunds that have a new outcome")

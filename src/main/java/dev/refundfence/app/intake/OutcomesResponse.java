@@ -5,13 +5,13 @@ import dev.refundfence.engine.report.RefundQueries;
 import java.util.List;
 
 /**
- * A page of the feed of outcomes.
+ * A page of the outcome feed.
  *
- * @param items The refunds that have ended or got another outcome, as they are now and without reason, metadata and provider fields. It can be empty
- *     although more pages follow.
- * @param nextCursor The {@code cursor} of the next page. Every page has one. Store it once you have handled this page.
- * @param hasMore Whether the next page can be read at once.
- * @param gap Whether outcomes before {@code next_cursor} may be missing. Then read each refund that you still follow.
+ * @param items The refunds that have finished or whose outcome has changed, in their current state. The reason, metadata and provider
+ *     fields are omitted. The list can be empty even if more pages follow.
+ * @param nextCursor The {@code cursor} for the next page. Always present. Store it after you have processed this page.
+ * @param hasMore Whether the next page is available immediately.
+ * @param gap Whether outcomes before {@code next_cursor} may be missing. If true, retrieve each refund that you are still tracking.
  */
 record OutcomesResponse(List<RefundResponse> items, String nextCursor, boolean hasMore, boolean gap) {
 

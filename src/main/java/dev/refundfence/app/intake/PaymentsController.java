@@ -65,16 +65,16 @@ class PaymentsController {
     /**
      * The captured payment to register, so that it can be refunded.
      *
-     * @param provider The provider's name in the settings.
-     * @param providerAccount The provider's account that took the payment. If it is given, it must be the configured
-     *     one.
-     * @param providerPaymentId The provider's id of the payment, in the form that our documentation of that provider describes.
-     * @param seller The seller's account that holds the payment, such as {@code acct_…} for a direct charge of Stripe Connect. Leave it out
-     *     for a payment on your own account.
-     * @param capturedMinor All that was captured so far. If our documentation of the provider allows it, omit this and the currency, and we
-     *     ask the provider.
-     * @param currency The ISO 4217 code, in upper or lower case.
-     * @param earlierRefunds All its refunds that were not made through this service, at most 500 (see docs/how-to/change-over.md).
+     * @param provider The provider's configured name.
+     * @param providerAccount Your account at the provider that received the payment. If you provide it, it must match the configured
+     *     account.
+     * @param providerPaymentId The provider's ID for the payment. Our guide for each provider describes the format.
+     * @param seller The seller account that holds the payment, such as {@code acct_…} for a Stripe Connect direct charge. Omit it for a
+     *     payment on your own account.
+     * @param capturedMinor The total amount captured so far. For providers that support it, you can omit this field and {@code currency},
+     *     and we fetch both from the provider.
+     * @param currency The ISO 4217 currency code, in upper or lower case.
+     * @param earlierRefunds All refunds of this payment that were made external this service, up to 500 (see docs/how-to/change-over.md).
      */
     @Schema(example = """
             {"provider":"ledger","provider_payment_id":"wallet-7/order-1001","captured_minor":4500,"currency":"TWD"}""")
@@ -102,14 +102,14 @@ class PaymentsController {
     }
 
     /**
-     * A refund that another system has made.
+     * A refund that was made by another system.
      *
-     * @param amountMinor Its amount, in the payment's currency.
-     * @param refundedAt When it was made: a day such as 2026-06-14, or a time with its offset such as 2026-06-14T09:30:00Z.
-     * @param providerRefundId The provider's id of it.
-     * @param operationKey The idempotency key under which you requested it from that system. A request under this key then gets this refund
-     *     as its answer, and pays nothing.
-     * @param paidAnotherWay True if the customer got it without the provider, such as by bank transfer or as a voucher.
+     * @param amountMinor The refunded amount, in the payment's currency.
+     * @param refundedAt When the refund was made: a date such as 2026-06-14, or a timestamp with an offset such as 2026-06-14T09:30:00Z.
+     * @param providerRefundId The provider's ID for the refund.
+     * @param operationKey The idempotency key that you used with the other system. A later request with this key returns this refund and
+     *     pays nothing.
+     * @param paidAnotherWay True if the customer was refunded without the provider, for example by bank transfer or voucher.
      */
     record EarlierRefundBody(
             long amountMinor,
@@ -132,18 +132,18 @@ class PaymentsController {
                 return Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
             } catch (DateTimeParseException malformed) {
                 throw StrictJson.invalid(
-                        "earlier_refunds: refunded_at must look like 2026-06-14 or 2026-06-14T09:30:00Z, or be left out");
+                        "earlier_refunds: refunded_at must look like 2026-06-14 or 2026-06-14T09:30:00Z, or be omitted");
             }
         }
     }
 
     /**
-     * The body that sets or clears a dispute, and may report one as lost.
+     * A request to mark a payment as disputed, to clear that mark, or to report a lost dispute.
      *
-     * @param disputed Whether you consider the payment disputed from now on. False does not end a dispute that the
-     *     provider reports as open.
-     * @param lostDisputeId The id of a dispute that was lost. Its amount is no longer refundable.
-     * @param lostMinor The amount that this dispute took. Without it, the whole payment is lost.
+     * @param disputed Whether to treat the payment as disputed from now on. Setting false does not close a dispute that the provider
+     *     reports as open.
+     * @param lostDisputeId The ID of a dispute that you lost. The lost amount is no longer refundable.
+     * @param lostMinor The amount lost in the dispute. Defaults to the whole payment.
      */
     record DisputeBody(
             boolean disputed,
@@ -151,10 +151,10 @@ class PaymentsController {
             @OmittedButNeverNull @Nullable Long lostMinor) {}
 
     /**
-     * Registers a captured payment. The id in the path is your own: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ # -}, with
-     * {@code #} encoded as {@code %23}. It is safe to repeat. A repeat with a higher amount registers a further capture, and one with
-     * further earlier refunds adds those. A repeat never lowers the amount and never removes a refund. If the payment is stored under the
-     * provider's id or a file's, it gets your id too, and your registration corrects what only a file has claimed.
+     * Registers a captured payment under your own ID. The ID has 1 to 128 characters from {@code A-Z a-z 0-9 . _ : @ # -}; encode {@code #}
+     * as {@code %23}. The request is safe to retry. Repeat it with a higher amount to register an additional capture, or with more
+     * {@code earlier_refunds} to add them. Repeating it never lowers the amount or removes a refund. If the payment is already stored under
+     * the provider's ID or an ID from an uploaded file, your ID is added to it. Your values then replace any that came only from a file.
      */
     @PutMapping
     @Operation(operationId = "registerPayment", summary = "Register a captured payment; safe to repeat")
@@ -166,17 +166,19 @@ class PaymentsController {
     }
 
     /**
-     * Replaces a registration that was wrong. The provider's id of the payment can change until a refund was sent and may have paid,
-     * so a payment whose sends were all rejected can still be corrected once those refunds have ended. The provider and the currency can
-     * change until the provider has taken a refund, and the seller until the first send. The amount can always change, but not below
-     * what was already paid back. Unfinished refunds keep their amounts, so first cancel any that is wrong too.
+     * Corrects a payment that was registered with wrong values. You can change the provider's payment ID until a refund has been sent that
+     * may have been paid. If the provider declined every send, wait for those refunds to finish first. You can change the provider and
+     * currency until the provider accepts a refund, and the seller until the first send. You can always change the amount, but not to less
+     * than has already been refunded. Open refunds keep their amounts, so first cancel any that are also wrong.
      */
     @PostMapping("/correction")
-    @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
+    @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered with wrong values")
     ResponseEntity<PaymentResponse> correct(
             Principal caller, @RequestBody PaymentBody body, @PathVariable String paymentId) {
         if (body.earlierRefunds() != null) {
-            throw StrictJson.invalid("earlier_refunds: a correction takes none; register them after it");
+            throw StrictJson.invalid(
+                    "earlier_refunds is not allowed in a correction; correct the payment first, then register"
+                            + " the earlier refunds");
         }
         if (payments.find(new Caller(caller.getName()), requireValidId(paymentId))
                 .isEmpty()) {
@@ -197,8 +199,8 @@ class PaymentsController {
     }
 
     /**
-     * Sets or clears your mark that a payment is disputed, or reports a dispute as lost (see docs/explanation/disputes.md).
-     * The refunds of a disputed payment are accepted and held.
+     * Marks a payment as disputed, clears that mark, or reports a lost dispute (see docs/explanation/outflows.md). Refunds of a disputed
+     * payment are accepted but put on hold.
      */
     @PostMapping("/dispute")
     @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
@@ -220,7 +222,7 @@ class PaymentsController {
                         .orElseThrow(() -> notFound(paymentId)));
     }
 
-    /** Shows a payment with its balance and its newest refunds. */
+    /** Retrieves a payment with its balance and its most recent refunds. */
     @GetMapping
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
     PaymentResponse show(Principal sender, @PathVariable String paymentId) {
@@ -232,10 +234,10 @@ class PaymentsController {
                 refunds.page(RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN).items().stream()
                         .map(refund -> RefundResponse.of(refund, false))
                         .toList();
-        List<ExternalMoneyResponse> outside = payments.externalMoney(caller, storedId, MAX_REFUNDS_SHOWN).stream()
+        List<ExternalMoneyResponse> external = payments.externalMoney(caller, storedId, MAX_REFUNDS_SHOWN).stream()
                 .map(ExternalMoneyResponse::of)
                 .toList();
-        return PaymentResponse.of(paymentId, stored, newest, outside);
+        return PaymentResponse.of(paymentId, stored, newest, external);
     }
 
     private static ValidPaymentRequest parseOrThrow(String caller, String paymentId, PaymentBody body) {
@@ -245,7 +247,7 @@ class PaymentsController {
         };
     }
 
-    // The database ignores trailing blanks, so an unvalidated id could match another payment.
+    // The database ignores trailing spaces, so an unvalidated ID could match another payment.
     private static String requireValidId(String paymentId) {
         if (!PaymentIds.isValid(paymentId)) {
             throw notFound(paymentId);
@@ -259,37 +261,37 @@ class PaymentsController {
                 ? notFound(paymentId)
                 : new ProblemException(
                         RequestProblem.NOT_FOUND,
-                        paymentId + " is the provider's id of your payment " + ownId + "; put " + ownId
+                        paymentId + " is the provider's ID for your payment " + ownId + "; use " + ownId
                                 + " in the path");
     }
 
     private static ProblemException notFound(String paymentId) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no payment " + paymentId);
+        return new ProblemException(RequestProblem.NOT_FOUND, "no such payment: " + paymentId);
     }
 
     /**
-     * A payment as its caller sees it.
+     * A payment.
      *
-     * @param paymentId Your id of the payment, as in the request.
-     * @param firstPaymentId The id under which it was stored before you registered it, if that differs. Its refunds and events have this
-     *     id as {@code payment_id}, and yours as {@code second_payment_id}.
+     * @param paymentId Your ID for the payment, as given in the request.
+     * @param firstPaymentId The ID under which the payment was stored before you registered it, if different. The payment's refunds and
+     *     events then have this ID in {@code payment_id}, and your ID in {@code second_payment_id}.
      * @param provider The provider's name.
-     * @param providerAccount The provider's account that took it.
-     * @param providerPaymentId The provider's id of it.
-     * @param seller The seller's account that holds it. A payment on your own account has none.
-     * @param currency The currency of all its amounts.
-     * @param capturedMinor What was captured.
-     * @param reservedMinor The sum of its unfinished refunds.
-     * @param refundedMinor What its succeeded refunds have paid, as the provider last confirmed it.
-     * @param externalMinor What the customer got back in other ways than this service's refunds, such as chargebacks (see
+     * @param providerAccount The account at the provider that received the payment.
+     * @param providerPaymentId The provider's ID for the payment.
+     * @param seller The seller account that holds the payment. Absent for a payment on your own account.
+     * @param currency The currency of all amounts in this payment.
+     * @param capturedMinor The captured amount.
+     * @param reservedMinor The total of the payment's open refunds.
+     * @param refundedMinor The total paid by the payment's successful refunds, as last confirmed by the provider.
+     * @param externalMinor The total that the customer received external this service, such as chargebacks and dashboard refunds (see
      *     docs/explanation/outflows.md).
-     * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
-     * @param providerLimitMinor The most that the provider can refund in total, if it has shown less than was captured, as for a payment
-     *     that was partly paid with a voucher.
-     * @param refundableMinor What can still be refunded.
-     * @param disputed Whether you have marked it as disputed, or its provider reports an open dispute.
-     * @param refunds Its newest 100 refunds. Only the response to GET has them.
-     * @param outside The newest 100 money movements behind {@code external_minor}. Only the response to GET has them.
+     * @param excessMinor The amount by which the reserved, refunded and external amounts together exceed the captured amount.
+     * @param providerLimitMinor The maximum total that the provider can refund. Present only if it is less than the captured amount, for
+     *     example because the customer paid partly with a voucher.
+     * @param refundableMinor The refundable balance: the amount that can still be refunded.
+     * @param disputed Whether you have marked the payment as disputed, or the provider reports an open dispute.
+     * @param refunds The payment's 100 most recent refunds. Returned only by GET.
+     * @param external The 100 most recent entries that make up {@code external_minor}. Returned only by GET.
      */
     record PaymentResponse(
             String paymentId,
@@ -308,7 +310,7 @@ class PaymentsController {
             long refundableMinor,
             boolean disputed,
             @Nullable List<RefundResponse> refunds,
-            @Nullable List<ExternalMoneyResponse> outside) {
+            @Nullable List<ExternalMoneyResponse> external) {
 
         static PaymentResponse of(String paymentId, StoredPayment stored) {
             return of(paymentId, stored, null, null);
@@ -318,7 +320,7 @@ class PaymentsController {
                 String paymentId,
                 StoredPayment stored,
                 @Nullable List<RefundResponse> refunds,
-                @Nullable List<ExternalMoneyResponse> outside) {
+                @Nullable List<ExternalMoneyResponse> external) {
             String storedId = stored.payment().paymentId();
             return new PaymentResponse(
                     paymentId,
@@ -337,22 +339,23 @@ class PaymentsController {
                     stored.refundableMinor(),
                     stored.disputed(),
                     refunds,
-                    outside);
+                    external);
         }
     }
 
     /**
-     * Money that the customer got back in another way than this service's refunds, such as a chargeback or a dashboard refund.
+     * Money that the customer received external this service, such as a chargeback or a refund from the provider's dashboard.
      *
-     * @param kind One of {@code refund}, {@code dispute}, {@code transfer} and {@code unexplained}.
-     * @param reference What identifies it, such as the provider's id of the refund or dispute.
-     * @param state One of {@code reported} (only a webhook, a file or one operator says so), {@code confirmed} and {@code reversed}.
-     * @param amountMinor Its amount, once that is known.
-     * @param currency The currency of that amount.
-     * @param countedMinor By how much it lowers the payment's refundable amount.
-     * @param source How we learned of it, such as {@code event}, {@code lookup}, {@code settlement} or {@code history} (your
+     * @param kind One of {@code refund}, {@code dispute}, {@code transfer} (a manual payout) or {@code unexplained}.
+     * @param reference An identifier, such as the provider's ID for the refund or dispute.
+     * @param state One of {@code reported} (by a webhook, a file or one operator, but not yet confirmed), {@code confirmed} or
+     *     {@code reversed}.
+     * @param amountMinor The amount, if known.
+     * @param currency The currency of the amount.
+     * @param countedMinor The amount that this entry deducts from the payment's refundable balance.
+     * @param source The source of this entry, such as {@code event}, {@code lookup}, {@code settlement} or {@code history} (your
      *     {@code earlier_refunds}).
-     * @param since Since when it lowers the refundable amount.
+     * @param since When this entry was deducted from the refundable balance.
      */
     record ExternalMoneyResponse(
             String kind,

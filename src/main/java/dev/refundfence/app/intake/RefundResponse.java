@@ -15,53 +15,53 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as its caller sees it.
+ * A refund.
  *
- * @param operationKey The idempotency key of its request.
+ * @param operationKey The idempotency key of the refund request.
  * @param caller The caller's name.
- * @param paymentId The id under which its payment was first stored. It never changes.
- * @param secondPaymentId Your own id of its payment, if you registered that after the payment was stored under the provider's id or a
- *     file's. Otherwise it is absent.
+ * @param paymentId The ID under which the payment was first stored. It never changes.
+ * @param secondPaymentId Your own ID for the payment. Present only if the payment was first stored under another ID, such as the
+ *     provider's.
  * @param provider The provider's name.
- * @param amountMinor The amount that was asked for.
- * @param movedMinor The amount that was paid. It differs from the requested one if the provider refunded another amount
- *     and an operator confirmed that.
- * @param movedCurrency The currency that was paid, if it is not the requested one.
- * @param currency The currency that was asked for.
- * @param reason The caller's reason for the refund, from the first request with this key.
- * @param metadata The caller's labels, from the first request with this key. Like the reason, they are absent once they have expired or
- *     were erased.
- * @param providerFields The fields for its provider, as they were requested. They are absent once they have expired or were erased.
- * @param withoutReversal True if operators have decided that it takes nothing back from the seller and gives no fee back, whatever its
- *     provider fields or the settings say. You then bear the refund. Otherwise it is absent.
- * @param bulk Whether the first request marked it as one of many that can wait, so that other refunds may overtake it.
- * @param batchId The batch (uploaded file) that it came from, if any.
- * @param state Where it stands (see docs/reference/state-machine.md).
- * @param nextAction What an open refund does next: {@code send} it to the provider, or {@code reconcile}: ask the provider what became of
- *     the send.
- * @param attempt How often a worker has claimed it, to send it or to ask the provider about it; 0 before the first claim.
- * @param pendingReason Why it waits.
- * @param reviewReason Why it went to manual review, in which an operator decides.
- * @param failureCode Why this request paid nothing. In the state {@code paid_another_way}, it says how the customer got the money:
+ * @param amountMinor The requested amount.
+ * @param movedMinor The amount that was refunded. It differs from the requested amount if the provider refunded a different amount and an
+ *     operator confirmed it.
+ * @param movedCurrency The currency that was refunded, if different from the requested currency.
+ * @param currency The requested currency.
+ * @param reason Your reason for the refund, from the first request with this key.
+ * @param metadata Your key-value pairs, from the first request with this key. The metadata and the reason are absent after they expire or
+ *     are erased.
+ * @param providerFields The provider-specific fields from the request. Absent after they expire or are erased.
+ * @param withoutReversal True if operators decided to refund without reversing the seller's transfer or refunding fees, regardless of the
+ *     provider fields and settings. You then pay for the refund yourself. Otherwise absent.
+ * @param bulk Whether the refund was requested with low priority, so that other refunds may be sent first.
+ * @param batchId The batch (uploaded file) that created the refund, if any.
+ * @param state The refund's state (see docs/reference/state-machine.md).
+ * @param nextAction The next step for an open refund: {@code send} (submit it to the provider) or {@code reconcile} (check its status with
+ *     the provider).
+ * @param attempt How many times a worker has claimed the refund to send it or check its status. Starts at 0.
+ * @param pendingReason Why the refund is waiting.
+ * @param reviewReason Why the refund needs manual review by an operator.
+ * @param failureCode Why this request paid nothing. In the {@code paid_another_way} state, it shows how the customer received the money:
  *     {@code already_paid}, {@code manual_payout} or {@code dispute_lost}.
- * @param refundableMinor What was left of the payment when this request was rejected with {@code exceeds_refundable}. Otherwise it is
- *     absent. The payment shows what is left now.
- * @param providerKey The idempotency key that we give the provider. It changes if a rejected refund is sent again and the provider would
- *     answer the old key by replaying the rejection.
- * @param providerRefundId The provider's id of the refund.
- * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
- * @param firstSentAt When its first send began.
+ * @param refundableMinor The payment's refundable balance when this request was rejected with {@code exceeds_refundable}. Otherwise absent.
+ *     Retrieve the payment for the current balance.
+ * @param providerKey The idempotency key that we send to the provider. It changes if a declined refund is sent again to a provider that
+ *     would replay the decline for the old key.
+ * @param providerRefundId The provider's ID for the refund.
+ * @param bankReference The bank's reference, once the provider reports it. For cards, this is the acquirer reference number (ARN).
+ * @param firstSentAt When the refund was first sent to the provider.
  * @param nextRunAt When an open refund's next action is due.
- * @param queuePosition Its place among your refunds that wait to be sent to this provider, with bulk and other refunds counted apart; 1 is
- *     next. Counting stops at 10,000. Only the GET of one refund has it.
- * @param expectedSendAt An estimate of when a queued refund is sent, from its place and the provider's rate limit.
- *     Other queues or a slow provider make the send later. It is missing while sends are paused.
- * @param createdAt When it was accepted.
- * @param updatedAt When it last changed.
- * @param closedAt When it ended.
- * @param replayed Whether this request repeated one that was already accepted.
- * @param workflowId The id of its workflow in Temporal. It is absent until the first attempt, because a queued refund may have no
- *     workflow. Temporal deletes a closed workflow when the namespace's retention has passed.
+ * @param queuePosition The refund's position among your refunds that are queued for this provider, where 1 is next. Bulk refunds are
+ *     counted separately, and counting stops at 10,000. Returned only when you retrieve a single refund.
+ * @param expectedSendAt The estimated time when a queued refund will be sent, based on its position and the provider's rate limit. Other
+ *     queues or a slow provider can delay it. Absent while sending is paused.
+ * @param createdAt When the refund was accepted.
+ * @param updatedAt When the refund last changed.
+ * @param closedAt When the refund reached a final state.
+ * @param replayed Whether this request was a retry of a request that was already accepted.
+ * @param workflowId The refund's workflow ID in Temporal. Absent until the first attempt, because a queued refund may not have a workflow
+ *     yet. Temporal deletes a closed workflow after the namespace's retention period.
  */
 record RefundResponse(
         String operationKey,
@@ -150,14 +150,14 @@ record RefundResponse(
         RefundKey key = request.key();
         RefundStatus refund = accepted.refund();
         ValidPaymentRequest carried = request.payment();
-        boolean namesStoredOrProvidersId = request.paymentId().equals(refund.paymentId())
+        boolean usesStoredOrProviderId = request.paymentId().equals(refund.paymentId())
                 || (carried != null
                         && request.paymentId().equals(carried.providerRef().providerPaymentId()));
         return new RefundResponse(
                 key.operationKey().value(),
                 key.caller().value(),
                 refund.paymentId(),
-                namesStoredOrProvidersId ? null : request.paymentId(),
+                usesStoredOrProviderId ? null : request.paymentId(),
                 refund.provider(),
                 refund.amount().minor(),
                 null,

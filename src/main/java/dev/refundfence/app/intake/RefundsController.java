@@ -71,17 +71,16 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The refund API. Requests are idempotent, and a caller sees only its own refunds. A request is only stored, and a background loop
- * starts the workflow. With {@code Prefer: wait}, the response then waits for the provider's first answer.
+ * The refund API. Requests are idempotent, and a caller sees only its own refunds. A request is only stored, and a background loop starts
+ * the workflow. With {@code Prefer: wait}, the response then waits for the provider's first response.
  */
 @RestController
 @RequestMapping("/v1/refunds")
 @PreAuthorize("hasRole('CALLER')")
 class RefundsController {
 
-    private static final String WAIT_WANTED =
-            "With wait=N, the response waits up to N seconds for the provider's first answer."
-                    + " Without an answer, it shows the refund as it was accepted. Any other preference is ignored.";
+    private static final String WAIT_WANTED = "Send wait=N to wait up to N seconds for the provider's first response."
+            + " If the time runs out, the response shows the refund as it was accepted. Other preferences are ignored.";
     private static final String BODY_WAS_PARSED = "refundfence.refundBodyWasParsed";
     private static final String WAIT_APPLIED = "wait=N, if the request was allowed to wait for up to N seconds";
 
@@ -113,23 +112,23 @@ class RefundsController {
     /**
      * The body of a refund request. The operation key is in the {@code Idempotency-Key} header.
      *
-     * @param paymentId Your id of the payment. With {@code payment} it may be left out, and the provider's id of the payment is then used
-     *     as yours.
-     * @param payment The payment, which is registered first unless it is already. Leave it out for a registered payment.
-     * @param amountMinor The amount to refund. It is required, unless {@code all} is true.
-     * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. The response has the amount.
-     * @param seenRefundableMinor The payment's {@code refundable_minor} as you believe it to be. If it is another, a new key is rejected with
-     *     {@code balance_changed}. A repeated request is answered as always.
+     * @param paymentId Your ID for the payment. Optional if you provide {@code payment}, in which case it defaults to the provider's
+     *     payment ID.
+     * @param payment A payment to register before refunding it. Omit it if the payment is already registered.
+     * @param amountMinor The amount to refund. Required unless {@code all} is true.
+     * @param all Set to true, instead of providing {@code amount_minor}, to refund the entire refundable balance. The response includes the
+     *     amount.
+     * @param seenRefundableMinor The {@code refundable_minor} that you last saw on the payment. If the current balance differs, a new
+     *     request is rejected with {@code balance_changed}. A retry of an accepted request is not affected.
      * @param currency The payment's currency.
-     * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeated request may give
-     *     another reason; the first one is kept.
-     * @param metadata Your own labels, each with a text as its value. If the provider has the setting send-metadata, they go to the
-     *     provider, and a repeated request must have the same. Otherwise the first labels are kept.
-     * @param providerFields Fields for the payment's provider, such as Stripe's {@code reverse_transfer}. The provider's page lists them. A
-     *     repeated request must have the same.
-     * @param bulk Set it if this refund is one of many that can wait. When the provider's rate limit is used up, refunds without this flag
-     *     are sent first. Refunds with it may use only nine tenths of your daily limit. The default is false, and the first request's
-     *     value is kept.
+     * @param reason Your reason for the refund. The customer may see it if the send-reason setting is enabled for the provider. If a retry
+     *     has a different reason, the first reason is kept.
+     * @param metadata Your own key-value pairs, with string values. If the send-metadata setting is enabled for the provider, they are sent
+     *     to the provider, and a retry must have the same metadata. Otherwise the first request's metadata is kept.
+     * @param providerFields Provider-specific fields, such as Stripe's {@code reverse_transfer}. Our guide for each provider lists them. A
+     *     retry must have the same fields.
+     * @param bulk Set to true for a low-priority refund. When the provider's rate limit is reached, other refunds are sent first. Bulk
+     *     refunds can use only 90% of your daily limit. Defaults to false. The first request's value is kept.
      */
     @Schema(example = """
             {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")
@@ -146,8 +145,8 @@ class RefundsController {
             @Nullable Boolean bulk) {}
 
     /**
-     * Asks for a refund. It is safe to repeat with the same key: the response is then the stored refund, with
-     * {@code replayed} set.
+     * Requests a refund. The request is safe to retry with the same idempotency key: a retry returns the existing refund with
+     * {@code replayed} set to true.
      */
     @PostMapping
     @Operation(operationId = "requestRefund", summary = "Request a refund; safe to repeat with the same key")
@@ -181,11 +180,11 @@ class RefundsController {
         PaymentsController.PaymentBody payment = body.payment();
         String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
         if (paymentId == null || (body.paymentId() == null && !PaymentIds.isValid(paymentId))) {
-            throw StrictJson.invalid(
-                    "payment_id is missing: give your id of the payment, " + PaymentIds.FORMAT_DESCRIPTION);
+            throw StrictJson.invalid("payment_id is missing: provide your ID for the payment, which must be "
+                    + PaymentIds.FORMAT_DESCRIPTION);
         }
         if (body.amountMinor() == null && !Boolean.TRUE.equals(body.all())) {
-            throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");
+            throw StrictJson.invalid("amount_minor is missing: provide the amount, or set all to true");
         }
         http.setAttribute(BODY_WAS_PARSED, true);
         var request = new RefundRequest(
@@ -204,7 +203,7 @@ class RefundsController {
         RefundResponse answer = accept(request, nonce);
         ResponseEntity.BodyBuilder response =
                 answer.replayed() ? ResponseEntity.ok() : Created.at("/v1/refunds/" + key);
-        // The request needs the database no more, and must not keep its caller's other requests waiting.
+        // The request no longer needs the database, so release its permit for the caller's other requests.
         Bulkhead.releaseForRequest(http);
         WaitingRequests.Result waited = waiting.await(parseKey(caller.getName(), key), wait);
         return waited == null
@@ -265,7 +264,7 @@ class RefundsController {
             // The parser's message is not stored, because it may quote personal data.
             var malformed = new IntakeResult.Rejected(
                     RejectionCode.BODY_INVALID,
-                    "body: it is not valid JSON, or a field is missing, unknown or of the wrong type; the response names it");
+                    "body: the JSON is invalid, or a field is missing, unknown or of the wrong type; the HTTP response had the details");
             RefundKey key = parseKey(http.getUserPrincipal().getName(), http.getHeader(IDEMPOTENCY_KEY));
             IntakeResult.Rejected answer =
                     rejectedRequests.record(key, paymentIdIfReadable(http), null, null, malformed);
@@ -286,7 +285,7 @@ class RefundsController {
         }
     }
 
-    /** Shows a refund, with its queue position if it waits to be sent. */
+    /** Retrieves a refund. If the refund is waiting to be sent, the response includes its queue position. */
     @GetMapping("/{operationKey}")
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundResponse show(Principal caller, @PathVariable String operationKey) {
@@ -295,7 +294,7 @@ class RefundsController {
         return RefundResponse.of(found, false, queuePositions.find(found.refund()));
     }
 
-    /** Shows a refund's changes of state, its calls to the provider, and what the provider has reported. */
+    /** Retrieves a refund's state changes, its provider calls, and the provider's reports about it. */
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
     HistoryResponse showHistory(Principal caller, @PathVariable String operationKey) {
@@ -303,7 +302,7 @@ class RefundsController {
         return HistoryResponse.of(orNotFound(details, operationKey));
     }
 
-    /** Lists refunds, the newest first. */
+    /** Lists refunds, newest first. */
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
     RefundPage list(Principal caller, @Valid @ParameterObject ListParameters query) {
@@ -316,8 +315,9 @@ class RefundsController {
     }
 
     /**
-     * Cancels a refund that cannot have been paid. If its request has not arrived yet, the key is cancelled in advance: that request will be
-     * answered with the state {@code cancelled}, and is never paid. If a batch lists the key, its line is withdrawn.
+     * Cancels a refund, provided that it cannot have been paid yet. If the refund request has not arrived yet, the key is cancelled in
+     * advance: the late request gets the state {@code cancelled} and is never paid. If the key belongs to a line in a batch, that line is
+     * cancelled.
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that cannot have been paid")
@@ -334,12 +334,12 @@ class RefundsController {
             case CancellationResult.Closed closed ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_CLOSED,
-                        "the refund has ended in the state "
+                        "the refund is in the final state "
                                 + closed.status().state().word() + ", so it cannot be cancelled");
             case CancellationResult.InProgress busy ->
                 throw new ProblemException(
                         IntakeProblem.IN_PROGRESS,
-                        "a worker is processing it, or it may have been paid in another way; try again after Retry-After",
+                        "the refund is being processed, or may have been paid another way; retry after the delay in the Retry-After header",
                         busy.retryAfter());
             case CancellationResult.NotFound never ->
                 throw new IllegalStateException("an unknown key gets a tombstone");
@@ -347,12 +347,13 @@ class RefundsController {
     }
 
     /**
-     * A successful cancel. No refund is open under this key, and none can be made.
+     * The result of a successful cancellation. No refund with this key is open, and the key cannot be used for a new refund.
      *
-     * @param operationKey The idempotency key that is cancelled.
+     * @param operationKey The cancelled idempotency key.
      * @param state Always {@code cancelled}.
-     * @param refund The refund under this key. It is absent if no request with this key has arrived, as for a line that waits in a batch.
-     *     Its state is {@code cancelled}, unless it had ended before and the cancel has withdrawn a line that lists the key again.
+     * @param refund The refund with this key. Absent if no refund was requested yet, for example for a line that is still waiting in a
+     *     batch. Its state is {@code cancelled}, unless the refund had already finished and only a batch line with the same key was
+     *     cancelled.
      */
     record CancelResponse(
             String operationKey, String state, @Nullable RefundResponse refund) {}
@@ -387,33 +388,34 @@ class RefundsController {
     private static ProblemException notFound(String operationKey) {
         return new ProblemException(
                 RequestProblem.NOT_FOUND,
-                "this caller has no refund " + operationKey
-                        + ". The path takes your Idempotency-Key; to find a refund by another id, use GET /v1/refunds with payment_id or provider_refund_id");
+                "no such refund: " + operationKey
+                        + ". The path must contain the refund's Idempotency-Key. To find a refund by another ID, use GET"
+                        + " /v1/refunds with payment_id or provider_refund_id");
     }
 
     /**
      * A page of refunds.
      *
-     * @param items The refunds, the newest first.
-     * @param nextCursor The {@code cursor} of the next page. The last page has none. With the filter {@code provider},
-     *     a page may be short or empty and still have one.
+     * @param items The refunds, newest first.
+     * @param nextCursor The {@code cursor} for the next page. Absent on the last page. If you filter by {@code provider}, a page may be
+     *     short or empty even though more pages follow.
      */
     record RefundPage(List<RefundResponse> items, @Nullable String nextCursor) {}
 
     /**
      * The query parameters of the refund list.
      *
-     * @param state Only refunds in this state.
-     * @param paymentId Only refunds of this payment.
-     * @param provider Only refunds at this provider.
-     * @param providerRefundId Only the refund that has this id at its provider.
-     * @param bankReference Only refunds with this bank reference.
-     * @param batchId Only refunds of this batch.
-     * @param createdFrom Only refunds accepted at or after this time: a day in UTC such as 2026-06-14, or a time such as
+     * @param state Only return refunds in this state.
+     * @param paymentId Only return refunds of this payment.
+     * @param provider Only return refunds for this provider.
+     * @param providerRefundId Only return the refund with this provider refund ID.
+     * @param bankReference Only return refunds with this bank reference.
+     * @param batchId Only return refunds from this batch.
+     * @param createdFrom Only return refunds accepted at or after this time. Use a UTC date such as 2026-06-14, or a timestamp such as
      *     2026-06-14T09:30:00Z.
-     * @param createdBefore Only refunds accepted before this time, in the same form.
-     * @param limit The size of the page, from 1 to 500. The default is 100.
-     * @param cursor The {@code next_cursor} of the page before.
+     * @param createdBefore Only return refunds accepted before this time, in the same format as {@code created_from}.
+     * @param limit The page size, from 1 to 500. Defaults to 100.
+     * @param cursor The {@code next_cursor} from the previous page.
      */
     record ListParameters(
             @Nullable RefundState state,
@@ -427,7 +429,7 @@ class RefundsController {
             String provider,
 
             @BindParam("provider_refund_id")
-            @Pattern(regexp = "^[!-~]{1,255}$", message = "must be 1 to 255 printable characters without blanks")
+            @Pattern(regexp = "^[!-~]{1,255}$", message = "must be 1 to 255 printable characters without spaces")
             @Nullable
             String providerRefundId,
 
@@ -450,7 +452,7 @@ class RefundsController {
             @Nullable String cursor) {
 
         private static final String KEY = "^" + OperationKey.FORMAT_REGEX + "$";
-        // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
+        // Only the years 1000 to 2999: Instant.parse also accepts years that the database cannot compare.
         private static final String TIME = "^[12][0-9]{3}-.*$";
         private static final String TIME_RULE = "must look like 2026-06-14 or 2026-06-14T09:30:00Z";
 
@@ -473,7 +475,7 @@ class RefundsController {
         @Nullable
         PageCursor parseCursor() {
             return parseOrThrow(
-                    cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
+                    cursor, PageCursor::parse, "cursor must be the next_cursor from the previous page, or be omitted");
         }
 
         int pageSize() {

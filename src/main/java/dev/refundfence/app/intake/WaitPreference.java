@@ -19,7 +19,9 @@ final class WaitPreference {
 
     private WaitPreference() {}
 
-    /** The wait that the header asks for; zero if it has none, or a malformed one. As the RFC says, only the first counts. */
+    /**
+     * The wait time that the header requests; zero if it is missing or malformed. As the RFC requires, only the first {@code wait} counts.
+     */
     static Duration parse(@Nullable String prefer) {
         return PREFERENCE
                 .matcher(prefer == null ? "" : prefer)

@@ -2,7 +2,7 @@ package dev.refundfence.app.intake;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.report.FirstAnswers;
+import dev.refundfence.engine.report.AwaitedRefunds;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.http.task.PollingTask;
 import dev.refundfence.http.task.TaskWatch;
@@ -29,7 +29,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * This instance's refund requests that wait for their provider's first answer (docs/how-to/http-api.md). A request's thread is virtual, so
+ * This instance's refund requests that wait for their provider's first response (docs/how-to/http-api.md). A request's thread is virtual, so
  * it simply blocks. One task polls the database for all of them, and so also sees what another instance has sent. Thread-safe.
  */
 @Component
@@ -52,16 +52,16 @@ final class WaitingRequests implements InitializingBean, AutoCloseable {
 
     private record Waiter(RefundKey key, CompletableFuture<Optional<RefundWithExtras>> answer) {}
 
-    private final FirstAnswers answers;
+    private final AwaitedRefunds answers;
     private final Duration maxWait;
-    private final Semaphore places;
+    private final Semaphore slots;
     private final PollingTask polls;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
     @Autowired
     WaitingRequests(
-            FirstAnswers answers,
+            AwaitedRefunds answers,
             RefundsProperties properties,
             @Value("${server.tomcat.max-connections}") int httpConnections,
             TaskWatch watch) {
@@ -73,10 +73,10 @@ final class WaitingRequests implements InitializingBean, AutoCloseable {
                 watch);
     }
 
-    WaitingRequests(FirstAnswers answers, Duration maxWait, int maxWaiters, TaskWatch watch) {
+    WaitingRequests(AwaitedRefunds answers, Duration maxWait, int maxWaiters, TaskWatch watch) {
         this.answers = answers;
         this.maxWait = maxWait;
-        this.places = new Semaphore(maxWaiters);
+        this.slots = new Semaphore(maxWaiters);
         this.polls = new PollingTask("waiting-requests", TaskWatch.USUAL_LIMIT, watch);
     }
 
@@ -89,16 +89,16 @@ final class WaitingRequests implements InitializingBean, AutoCloseable {
     }
 
     /**
-     * Blocks until the stored refund is not worth waiting for any longer, but at most for {@code wanted} or {@code refunds.max-wait}. Never
-     * throws, because the refund is accepted, and an error might make its caller ask again under a new key.
+     * Blocks until there is no reason to keep waiting for the refund, but no longer than {@code wanted} or {@code refunds.max-wait}. Never
+     * throws: the refund is already accepted, and an error might make the caller retry with a new key.
      *
-     * @return null, at once, if the limit is zero or too many requests wait already
+     * @return null, without waiting, if the limit is zero or too many requests are already waiting
      */
     @Nullable
     Result await(RefundKey key, Duration wanted) {
         Duration limit =
                 Duration.ofSeconds(Collections.min(List.of(wanted, maxWait)).toSeconds());
-        if (limit.isZero() || !places.tryAcquire()) {
+        if (limit.isZero() || !slots.tryAcquire()) {
             return null;
         }
         var waiter = new Waiter(key, new CompletableFuture<>());
@@ -115,7 +115,7 @@ final class WaitingRequests implements InitializingBean, AutoCloseable {
                             .join());
         } finally {
             waiters.remove(waiter);
-            places.release();
+            slots.release();
         }
     }
 
@@ -124,25 +124,31 @@ final class WaitingRequests implements InitializingBean, AutoCloseable {
         return waiters.size();
     }
 
-    /** Ends the waits that are over. Runs one statement, or none if nobody waits. */
+    /** Wakes the requests that no longer need to wait. Runs one SQL statement, or none if no request is waiting. */
     void poll() {
         List<Waiter> waiting = List.copyOf(waiters);
         if (waiting.isEmpty()) {
             return;
         }
         try {
-            Map<RefundKey, RefundWithExtras> over = answers.findNotWorthWaitingFor(
-                    waiting.stream().map(Waiter::key).collect(Collectors.toSet()), maxWait);
+            Map<RefundKey, RefundWithExtras> over =
+                    answers.findReadyToReturn(waiting.stream().map(Waiter::key).collect(Collectors.toSet()), maxWait);
             waiting.stream()
                     .filter(waiter -> over.containsKey(waiter.key()))
                     .forEach(waiter -> waiter.answer().complete(Optional.ofNullable(over.get(waiter.key()))));
         } catch (DatabaseFailedException e) {
-            LOG.warn("{} waiting requests are answered as accepted: {}", waiting.size(), e.getMessage());
+            LOG.warn(
+                    "{} requests stop waiting for the provider and return their refund as accepted, because the database failed: {}",
+                    waiting.size(),
+                    e.getMessage());
             waiting.forEach(waiter -> waiter.answer().complete(Optional.empty()));
         }
     }
 
-    /** Ends all waits, and any later one at once. The event comes before the web server begins to wait for its open requests. */
+    /**
+     * Wakes all waiting requests, and keeps later ones from waiting. Spring publishes this event before the web server starts to drain its
+     * requests.
+     */
     @Override
     @EventListener(ContextClosedEvent.class)
     public void close() {

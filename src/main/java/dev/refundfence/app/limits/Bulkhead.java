@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how much work each principal (an authenticated caller, operator or provider) has in progress on this instance, so that
- * connections, threads and memory are left for the others (docs/explanation/security.md). Its further work waits. Thread-safe.
+ * connections, threads and memory are left for the others (docs/explanation/security.md). Work beyond the limit waits. Thread-safe.
  */
 public final class Bulkhead implements ServletRequestListener {
 
@@ -30,15 +30,15 @@ public final class Bulkhead implements ServletRequestListener {
     /** The kinds of work. Each kind is limited separately, so that a principal's blocked writes do not hold up its reads. */
     public enum Work {
         /** Read requests. One principal may use two thirds of the read pool's connections, which leaves a third for the others. */
-        READ(Databases.READ_CONNECTIONS * 2 / 3, "requests that read"),
+        READ(Databases.READ_CONNECTIONS * 2 / 3, "read requests"),
         /** Write requests. One principal may use two thirds of the write pool's connections. */
-        WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "requests that write"),
+        WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "write requests"),
         /**
          * Refreshes of an operator's roles from single sign-on. Each holds a database connection while it waits for the identity provider.
          */
-        ROLE_REFRESH(2, "checks of roles"),
+        ROLE_REFRESH(2, "role checks"),
         /** Uploads. A principal may have one file being received or stored. */
-        UPLOAD(1, "file");
+        UPLOAD(1, "upload");
 
         private final int limit;
         private final String nameInMessage;
@@ -67,7 +67,7 @@ public final class Bulkhead implements ServletRequestListener {
         }
     }
 
-    /** The right to one piece of work in progress. Any thread may close it, and more than once. */
+    /** Permission to run one piece of work. Any thread may close it, and more than once. */
     public static final class Permit implements AutoCloseable {
         private final Semaphore semaphore;
         private final AtomicBoolean isHeld = new AtomicBoolean(true);
@@ -91,10 +91,7 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** The HTTP problem for a principal that already has its maximum of work in progress. */
     public enum Rejection implements ProblemCode {
-        /**
-         * The sender has too many requests in progress, or its previous file is not stored yet. Nothing
-         * was done, so wait as {@code Retry-After} says and send it again.
-         */
+        /** Too many requests or uploads are in progress, so nothing was changed. Retry the same request. */
         TOO_MANY_CONCURRENT_REQUESTS;
 
         @Override
@@ -104,7 +101,7 @@ public final class Bulkhead implements ServletRequestListener {
 
         @Override
         public String title() {
-            return "Too many requests at once";
+            return "Too many concurrent requests";
         }
     }
 
@@ -141,8 +138,9 @@ public final class Bulkhead implements ServletRequestListener {
         if (permit == null) {
             throw new ProblemException(
                     Rejection.TOO_MANY_CONCURRENT_REQUESTS,
-                    "nothing was done, because " + who.kind() + " " + who.name() + " already has " + work.limit + " "
-                            + work.nameInMessage + " in progress; wait a moment, then send the same request again",
+                    "the request was not processed, because " + who.kind() + " " + who.name() + " already has "
+                            + work.limit + " " + work.nameInMessage
+                            + " in progress; wait a moment, then retry the same request",
                     RETRY_AFTER);
         }
         return permit;

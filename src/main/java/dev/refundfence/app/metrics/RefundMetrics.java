@@ -36,9 +36,9 @@ class RefundMetrics implements Consumer<MetricEvent> {
         this.registry = registry;
         // Register these counters at zero. Alerts fire on an increase, and Prometheus sees none in a counter that first
         // appears with the value 1.
-        startAtZero("refund.requests", "answer", RejectionCode.DAILY_LIMIT_EXCEEDED.word());
-        startAtZero("refund.requests", "answer", RejectionCode.SIGNATURE_MISSING.word());
-        startAtZero("refund.requests", "answer", RejectionCode.SIGNATURE_INVALID.word());
+        startAtZero("refund.requests", "result", RejectionCode.DAILY_LIMIT_EXCEEDED.word());
+        startAtZero("refund.requests", "result", RejectionCode.SIGNATURE_MISSING.word());
+        startAtZero("refund.requests", "result", RejectionCode.SIGNATURE_INVALID.word());
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
         startAtZero("refund.calls.rejected", "why", StopReason.REQUEST_INVALID.word());
@@ -57,10 +57,10 @@ class RefundMetrics implements Consumer<MetricEvent> {
         switch (event) {
             case MetricEvent.RefundRequested asked -> countRefundRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->
-                increment("refund.claims", "answer", claim.answer().result().word());
+                increment("refund.claims", "result", claim.answer().result().word());
             case MetricEvent.ProviderCallRequested call -> countCallIfRejected(call.answer());
             case MetricEvent.ResultWriteRequested write -> {
-                if (write.answer().result() == WriteResult.Result.SUPERSEDED) {
+                if (write.answer().result() == WriteResult.Status.SUPERSEDED) {
                     increment("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
@@ -76,11 +76,11 @@ class RefundMetrics implements Consumer<MetricEvent> {
     // A repeat of a refund request that was already accepted is not counted.
     private void countRefundRequest(IntakeResult answer) {
         switch (answer) {
-            case IntakeResult.Accepted a -> increment("refund.requests", "answer", "accepted");
+            case IntakeResult.Accepted a -> increment("refund.requests", "result", "accepted");
             case IntakeResult.AlreadyAccepted a -> {}
             case IntakeResult.Rejected r ->
-                increment("refund.requests", "answer", r.code().word());
-            case IntakeResult.Conflict c -> increment("refund.requests", "answer", "operation_key_conflict");
+                increment("refund.requests", "result", r.code().word());
+            case IntakeResult.Conflict c -> increment("refund.requests", "result", "operation_key_conflict");
         }
     }
 

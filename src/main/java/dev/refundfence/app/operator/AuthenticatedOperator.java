@@ -12,7 +12,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
  * The logged-in operator behind a request to the operators' web UI or API.
  *
  * @param name the person's name, which is the same for all their accounts
- * @param authorities the account's present roles, and the callers (client services) whose refunds it may see, such as {@code reviewer} and
+ * @param authorities the account's current roles, and the callers (client services) whose refunds it may see, such as {@code reviewer} and
  *     {@code caller:shop}
  */
 public record AuthenticatedOperator(String name, List<String> authorities) {

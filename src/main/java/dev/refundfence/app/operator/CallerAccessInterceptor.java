@@ -23,7 +23,7 @@ import org.springframework.web.servlet.HandlerMapping;
  *
  * <ol>
  *   <li>a handler without {@link CallerScoped} is rejected, such as the providers' page, the audit log and every new route;
- *   <li>a request whose parameter or path variable {@code caller} names another caller is rejected;
+ *   <li>a request whose parameter or path variable {@code caller} specifies another caller is rejected;
  *   <li>the rest runs with {@link VisibleCallers}, so that lists, search, batches and proposals have only the rows of {@code shop}.
  * </ol>
  */
@@ -41,7 +41,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         return visibleCallers() != null;
     }
 
-    /** The callers that the present operator may see; null if all, or if nobody is logged in. */
+    /** The callers that the current operator may see; null if all, or if nobody is logged in. */
     private static @Nullable Set<String> visibleCallers() {
         Authentication operator = SecurityContextHolder.getContext().getAuthentication();
         if (operator == null || operator instanceof AnonymousAuthenticationToken) {
@@ -83,7 +83,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
     static ProblemException accessDenied() {
         return new ProblemException(
                 OperatorProblem.ROLE_MISSING,
-                "your account is limited to some callers, and this concerns others; ask a colleague or your administrator");
+                "your account is limited to certain callers, and this request involves other callers; ask a colleague or your administrator");
     }
 
     private static Stream<String> pathAndParameterValues(HttpServletRequest request, String name) {

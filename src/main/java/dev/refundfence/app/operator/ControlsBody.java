@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to pause or resume sending refunds to a provider, or to change its rate limit.
  *
- * @param sendsPaused True pauses sends, and false resumes them. Give this, the rate limit, or both.
+ * @param sendsPaused Set to true to pause sending, or false to resume. Provide this field, the rate limit, or both.
  * @param requestsPerSecond The new rate limit, from 0.001 to 100,000.
- * @param changedAt Only with a resume: the {@code changed_at} that GET shows, so that a newer pause is not lifted unseen.
- * @param reason Why, in at most 500 characters.
+ * @param changedAt Required to resume: the {@code changed_at} value that GET returned. It keeps you from lifting a newer pause that you
+ *     have not seen.
+ * @param reason The reason for the change, up to 500 characters.
  */
 public record ControlsBody(
         @Nullable Boolean sendsPaused,
@@ -28,11 +29,11 @@ public record ControlsBody(
 
     Change toValidChange() {
         if (sendsPaused == null && requestsPerSecond == null) {
-            throw StrictJson.invalid("give sends_paused, requests_per_second or both");
+            throw StrictJson.invalid("provide sends_paused, requests_per_second or both");
         }
         if (requestsPerSecond != null && !(requestsPerSecond >= MIN_RATE && requestsPerSecond <= MAX_RATE)) {
             throw StrictJson.invalid("requests_per_second must be between 0.001 and 100000;"
-                    + " to stop sends, give sends_paused: lookups must go on");
+                    + " to stop sending, set sends_paused instead, so that status lookups continue");
         }
         return new Change(sendsPaused, requestsPerSecond, parseChangedAt());
     }
@@ -41,7 +42,7 @@ public record ControlsBody(
         try {
             return changedAt == null ? null : Instant.parse(changedAt);
         } catch (DateTimeParseException invalid) {
-            throw StrictJson.invalid("changed_at must be a time, as the provider's controls show it");
+            throw StrictJson.invalid("changed_at must be the timestamp that GET returns for this provider");
         }
     }
 

@@ -128,8 +128,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         }
         if (!matchesOnHashingThread(operator, password) || operator == null) {
             // Never log the typed name: it may be a password in the wrong field.
-            LOG.warn("login_failed: {}", operator == null ? "an unknown name" : operator.name());
-            throw new BadCredentialsException("unknown name or wrong password");
+            LOG.warn("login_failed: {}", operator == null ? "unknown username" : operator.name());
+            throw new BadCredentialsException("unknown username or wrong password");
         }
         verifiedPasswordDigests.put(login, given);
         byAddress.addTokens(1);

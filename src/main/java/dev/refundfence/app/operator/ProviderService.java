@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses and resumes sending refunds to a provider, and sets its rate limit.  The controller checks the operator's role. Rejections are thrown as
+ * Pauses and resumes sending refunds to a provider, and sets its rate limit. The controller checks the operator's role. Rejections are thrown as
  * {@link ProblemException}. Thread-safe.
  */
 public final class ProviderService {
@@ -30,7 +30,7 @@ public final class ProviderService {
         changeControls(provider, new ControlsBody(true, null, null, reason), operator);
     }
 
-    /** Resumes sending. Rejected unless the pause last changed at {@code seenChangedAt}, and in recovery mode. */
+    /** Resumes sending. Rejected in recovery mode, or if the pause has changed since {@code seenChangedAt}. */
     public void resume(String provider, Instant seenChangedAt, String reason, String operator) {
         changeControls(provider, new ControlsBody(false, null, seenChangedAt.toString(), reason), operator);
     }
@@ -40,7 +40,7 @@ public final class ProviderService {
         controlsOrThrow(provider);
         controls.reportTopUp(
                 provider, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)));
-        LOG.info("The balance at {} is topped up", provider);
+        LOG.info("A balance top-up was reported for {}", provider);
     }
 
     public ProviderControl changeControls(String provider, ControlsBody body, String operator) {
@@ -53,7 +53,7 @@ public final class ProviderService {
             throw pauseChangedProblem();
         }
         LOG.info(
-                "Controls of {} changed: paused {}, {} requests a second",
+                "Controls for {} changed: paused={}, rate limit={} requests per second",
                 provider,
                 changed.sendsPaused(),
                 changed.requestsPerSecond());
@@ -63,8 +63,7 @@ public final class ProviderService {
     private static ProblemException pauseChangedProblem() {
         return new ProblemException(
                 OperatorProblem.PAUSE_CHANGED,
-                "changed_at is missing or not that of the present pause: read the provider's controls, see why sends"
-                        + " are paused, and repeat their changed_at");
+                "changed_at is missing or out of date: retrieve the provider, check why sending is paused, and send its current changed_at");
     }
 
     // The provider's pause state and rate limit, or a 404. A provider that is no longer configured is still found if
@@ -73,7 +72,7 @@ public final class ProviderService {
         ProviderControl now = controls.get(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {
             throw new ProblemException(
-                    RequestProblem.NOT_FOUND, "there is no such provider; configured are " + providers.names());
+                    RequestProblem.NOT_FOUND, "no such provider; the configured providers are " + providers.names());
         }
         return now;
     }

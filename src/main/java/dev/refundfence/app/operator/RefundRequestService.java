@@ -26,7 +26,7 @@ public final class RefundRequestService {
     }
 
     /**
-     * One refund that an operator requests in the name of a calling service. The approving operator reads its {@code reason}.
+     * One refund that an operator requests on behalf of a caller. The approving operator reads its {@code reason}.
      * {@link RefundRequest} explains the other fields.
      */
     public record OperatorRefund(
@@ -55,11 +55,12 @@ public final class RefundRequestService {
     }
 
     /**
-     * What has become of an operator's request for a refund.
+     * The result of an operator's refund request.
      *
-     * @param status {@code accepted}, {@code already_accepted}, or {@code rejected} with a code and its detail.
-     * @param awaitsApproval Whether the refund waits for another operator's approval. False if it is within the limits for acting alone.
-     * @param refundableMinor What was left of the payment. Only the code {@code exceeds_refundable} has it.
+     * @param status {@code accepted}, {@code already_accepted} or {@code rejected}. A rejected request also has {@code code} and
+     *     {@code detail}.
+     * @param awaitsApproval Whether the refund is waiting for another operator's approval. False if it does not need a second approval.
+     * @param refundableMinor The payment's refundable balance. Present only with the code {@code exceeds_refundable}.
      */
     public record RequestResult(
             String caller,
@@ -70,14 +71,14 @@ public final class RefundRequestService {
             @Nullable String detail,
             @Nullable Long refundableMinor) {}
 
-    /** Requests the refund. It waits for another operator's approval, unless one may act alone. A dry run stores nothing. */
+    /** Requests the refund. It waits for a second approval, unless the approval limits exempt it. A dry run stores nothing. */
     public RequestResult request(OperatorRefund refund, boolean dryRun, String operator) {
         return request(requests, refund, dryRun, operator);
     }
 
     /** Requests a refund that waits for another operator's approval whatever its amount. */
     public RequestResult requestApproval(OperatorRefund refund, String operator) {
-        return request(requests.withoutActingAlone(), refund, false, operator);
+        return request(requests.alwaysRequiringApproval(), refund, false, operator);
     }
 
     private static RequestResult request(

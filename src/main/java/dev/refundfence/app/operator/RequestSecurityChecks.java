@@ -30,12 +30,13 @@ public final class RequestSecurityChecks {
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
         return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null
-                : OperatorProblem.HTTPS_REQUIRED.toProblem("passwords are taken only over https or from this machine;"
-                        + " behind a TLS proxy set server.forward-headers-strategy=native (docs/how-to/deploy.md)");
+                : OperatorProblem.HTTPS_REQUIRED.toProblem(
+                        "logging in requires HTTPS, except from localhost. Behind a TLS proxy,"
+                                + " set server.forward-headers-strategy=native (docs/how-to/deploy.md)");
     }
 
     public static @Nullable ProblemDetail checkSameOrigin(HttpServletRequest request) {
-        // Not from Host, which a proxy may have replaced, or have written without the port or with the default one.
+        // Do not use the Host header: a proxy may have replaced it, or added or removed the port.
         int port = request.getServerPort();
         String own = request.getScheme() + "://" + request.getServerName()
                 + (port == (request.isSecure() ? 443 : 80) ? "" : ":" + port);
@@ -44,7 +45,7 @@ public final class RequestSecurityChecks {
                         .allMatch(own::equalsIgnoreCase);
         return isSameOrigin
                 ? null
-                : OperatorProblem.CROSS_ORIGIN_REQUEST.toProblem("requests from pages of other sites are rejected");
+                : OperatorProblem.CROSS_ORIGIN_REQUEST.toProblem("requests from other websites are not allowed");
     }
 
     /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */

@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
  * An operator's decision (resolution) about a refund or payment, which may need a second operator's approval. The operator's name comes
  * from the login, never from the body.
  *
- * @param resolution What is decided: one of the {@code choices} that were shown (see docs/how-to/reviews.md).
- * @param version The {@code version} that was shown with the refund or payment. The decision is rejected if that has changed.
- * @param evidence What you checked, in at most 500 characters.
- * @param reason Why, in at most 500 characters.
- * @param providerRefundId Only for {@code confirm_succeeded}: the provider's refund that moved the money.
- * @param movedMinor The amount that moved. Only for {@code record_transfer}, for {@code confirm_succeeded} if it is not
- *     the requested one, and for {@code close_dispute} if the dispute was lost.
- * @param movedCurrency Only for {@code confirm_succeeded}: the currency of that amount, if it is not the requested one.
- * @param outflow Only for {@code confirm_outflow} and {@code dismiss_outflow}: the id of the outflow (a refund,
- *     chargeback or transfer) that is meant.
- * @param caseId Only for {@code accept_difference}: the id of the case (an open question about the payment's money) to close.
- * @param disputeId Only for {@code close_dispute}: the id of one of the {@code open_disputes}.
- * @param toCaller Only for {@code move_payment}: the caller that gets the payment.
+ * @param resolution The decision: one of the {@code choices} listed on the refund or payment (see docs/how-to/reviews.md).
+ * @param version The {@code version} that you retrieved with the refund or payment. The decision is rejected if the version has changed.
+ * @param evidence What you checked, up to 500 characters.
+ * @param reason The reason for the decision, up to 500 characters.
+ * @param providerRefundId For {@code confirm_succeeded}: the provider's ID for the refund that paid the customer.
+ * @param movedMinor The amount that the customer received. Use it with {@code record_transfer}, with {@code confirm_succeeded} if it
+ *     differs from the requested amount, and with {@code close_dispute} if the dispute was lost.
+ * @param movedCurrency For {@code confirm_succeeded}: the currency of {@code moved_minor}, if it differs from the requested currency.
+ * @param outflow For {@code confirm_outflow} and {@code dismiss_outflow}: the ID of the refund, chargeback or manual payout, from
+ *     {@code outflows}.
+ * @param caseId For {@code accept_difference}: the ID of the case to close, from {@code cases}.
+ * @param disputeId For {@code close_dispute}: the ID of the dispute to close, from {@code open_disputes}.
+ * @param toCaller For {@code move_payment}: the caller to move the payment to.
  */
 public record ResolutionBody(
         @Nullable String resolution,
@@ -56,10 +56,10 @@ public record ResolutionBody(
         return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null, null, null);
     }
 
-    /** Returns this body. Throws a {@link ProblemException} if it names a caller that is not one of {@code configured}. */
+    /** Returns this body. Throws a {@link ProblemException} if it specifies a caller that is not one of {@code configured}. */
     public ResolutionBody requireKnownCaller(Set<String> configured) {
         if (toCaller != null && !configured.contains(toCaller)) {
-            throw StrictJson.invalid("to_caller must be a caller that is configured here");
+            throw StrictJson.invalid("to_caller must be a configured caller");
         }
         return this;
     }
@@ -68,8 +68,7 @@ public record ResolutionBody(
     public Proposal toProposal(Subject subject, String operator) {
         Resolution wanted = parseResolution();
         if (version == null || !version.matches("[0-9a-f]{32}")) {
-            throw StrictJson.invalid(
-                    "version must be the version that you saw when you looked at the refund or payment");
+            throw StrictJson.invalid("version must be the value that you retrieved with the refund or payment");
         }
         Proposal.Details details = validDetails(wanted);
         var grounds = new Proposal.Justification(requireText("evidence", evidence), requireText("reason", reason));
@@ -117,15 +116,15 @@ public record ResolutionBody(
         if (providerRefundId == null || providerRefundId.isBlank()) {
             throw new ProblemException(
                     OperatorProblem.PROVIDER_REFUND_ID_MISSING,
-                    "provider_refund_id must name the provider's refund that moved it");
+                    "provider_refund_id is missing: provide the provider's ID for the refund that paid the customer");
         }
         if (providerRefundId.length() > MAX_ID_LENGTH) {
             throw new ProblemException(
                     OperatorProblem.PROVIDER_REFUND_ID_TOO_LONG,
-                    "provider_refund_id has at most " + MAX_ID_LENGTH + " characters");
+                    "provider_refund_id must have at most " + MAX_ID_LENGTH + " characters");
         }
         if (!providerRefundId.matches("[\\x21-\\x7e]+")) {
-            throw StrictJson.invalid("provider_refund_id must be of visible ASCII characters, without blanks");
+            throw StrictJson.invalid("provider_refund_id must contain only printable ASCII characters, without spaces");
         }
     }
 
@@ -137,7 +136,7 @@ public record ResolutionBody(
         if (value.length() > MAX_TEXT_LENGTH) {
             throw new ProblemException(
                     OperatorProblem.of(field, "too_long"),
-                    field + " has at most " + MAX_TEXT_LENGTH + " characters; give a reference");
+                    field + " must have at most " + MAX_TEXT_LENGTH + " characters; refer to a ticket for the details");
         }
         return value;
     }

@@ -35,23 +35,23 @@ public final class ReviewService {
         return new ReviewService(resolutions, Resolutions.DecisionMode.BULK);
     }
 
-    /** A copy whose proposals wait for a second operator even within the limits for acting alone. */
+    /** A copy whose decisions always wait for a second approval, even if the approval limits would exempt them. */
     public ReviewService withApproval() {
         return new ReviewService(resolutions, Resolutions.DecisionMode.SINGLE_WITH_APPROVAL);
     }
 
-    /** A decision's id, and what became of it: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
+    /** A decision's ID and its status: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
     public record Outcome(long id, String status) {}
 
     public ReviewState reviewStateOrThrow(Subject subject) {
         ReviewState state = resolutions.reviewState(subject);
         if (state == null) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund or payment");
+            throw new ProblemException(RequestProblem.NOT_FOUND, "no such refund or payment");
         }
         return state;
     }
 
-    /** The state of each entry's refund or payment, by a number of statements that does not grow with the entries. */
+    /** Loads the state of each entry's refund or payment, with a fixed number of SQL statements. */
     public Map<Subject, ReviewState> reviewStates(List<OpenReview> entries) {
         return resolutions.reviewStates(
                 entries.stream().map(OpenReview::subject).toList());
@@ -70,7 +70,7 @@ public final class ReviewService {
         return outcomeOrThrow(resolutions.reject(id, ResolutionBody.requireText("reason", reason), operator));
     }
 
-    /** Converts and logs the store's answer. Throws a {@link ProblemException} for a rejection. */
+    /** Converts and logs the engine's result. Throws a {@link ProblemException} for a rejection. */
     private static Outcome outcomeOrThrow(ResolutionResult answer) {
         Outcome outcome = switch (answer) {
             case ResolutionResult.Applied applied -> new Outcome(applied.id(), "applied");

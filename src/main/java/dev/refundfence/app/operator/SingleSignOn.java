@@ -56,7 +56,7 @@ import org.springframework.web.client.RestTemplate;
 
 /**
  * Connects Spring Security to the OpenID Connect issuer, and turns its tokens into operators and their roles
- * (docs/how-to/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on while it is down. Each rejection is a
+ * (docs/how-to/single-sign-on.md). The issuer is not contacted until somebody logs in, so refunds continue while it is down. Each rejection is a
  * {@link ProblemException}. Thread-safe.
  */
 public final class SingleSignOn {
@@ -87,7 +87,7 @@ public final class SingleSignOn {
     /**
      * The result of an operator's login at the issuer, which the web UI keeps in the session to refresh the roles later.
      *
-     * @param receivedAt when the issuer answered, by this machine's clock
+     * @param receivedAt when the issuer responded, by this machine's clock
      */
     public record Grant(Claims claims, String refreshToken, Set<String> scopes, Instant receivedAt)
             implements Serializable {
@@ -159,11 +159,11 @@ public final class SingleSignOn {
         OAuth2RefreshToken refresh = client.getRefreshToken();
         if (refresh == null) {
             throw loggedCredentialsInvalid(
-                    "the issuer gave no refresh token, so your roles could not be checked again; your"
-                            + " administrator must allow that grant for this client, and ask for it in refunds.sso.scopes"
+                    "the identity provider returned no refresh token, which is needed to recheck your roles. Your administrator"
+                            + " must allow refresh tokens for this client, and request them in refunds.sso.scopes"
                             + " (offline_access) or refunds.sso.authorization-parameters");
         }
-        // RFC 6749, section 5.1: an answer that names no scopes grants those that were asked for.
+        // RFC 6749, section 5.1: a response without scopes grants the requested scopes.
         Set<String> granted = client.getAccessToken().getScopes();
         Set<String> scopes = new HashSet<>(granted.isEmpty() ? settings.scopes() : granted);
         scopes.add("openid");
@@ -172,9 +172,9 @@ public final class SingleSignOn {
 
     /** Logs why a login has failed, in the issuer's or Spring Security's words, and returns the problem to show. */
     public static ProblemException logAndExplainFailedLogin(RuntimeException failure) {
-        LOG.warn("login_failed: the single sign-on ended with {}", describe(failure));
+        LOG.warn("login_failed: single sign-on failed with {}", describe(failure));
         return credentialsInvalid(
-                "the single sign-on did not confirm this login; try again, and then ask your administrator to read the log");
+                "single sign-on failed; try again, and if the problem continues, ask your administrator to check the log");
     }
 
     /** Whether the grant is older than {@code refunds.sso.max-age}, so that its roles must be fetched from the issuer again. */
@@ -182,7 +182,7 @@ public final class SingleSignOn {
         return Duration.between(grant.receivedAt(), Instant.now()).abs().compareTo(settings.maxAge()) > 0;
     }
 
-    /** Asks the issuer for the account's present roles. Throws {@code CREDENTIALS_INVALID} if the issuer no longer confirms the login. */
+    /** Fetches the account's current roles from the issuer. Throws {@code CREDENTIALS_INVALID} if the issuer no longer confirms the login. */
     public Grant refresh(Grant old) {
         var tokens = new RestClientRefreshTokenTokenResponseClient();
         tokens.setRestClient(tokenEndpoint);
@@ -201,7 +201,7 @@ public final class SingleSignOn {
             Claims claims = validClaims(user.getClaims());
             if (!claims.subject().equals(old.claims().subject())
                     || !claims.person().equals(old.claims().person())) {
-                throw credentialsInvalid("the issuer named another account or person");
+                throw credentialsInvalid("the identity provider returned a different account or person");
             }
             OAuth2RefreshToken next = response.getRefreshToken();
             return new Grant(
@@ -219,7 +219,7 @@ public final class SingleSignOn {
     public Jwt decodeAccessToken(String token) {
         if (settings.audience().isEmpty()) {
             throw credentialsInvalid(
-                    "no token is accepted, because refunds.sso.audience is not set; give a name and a password");
+                    "access tokens are disabled because refunds.sso.audience is not set; use a username and password");
         }
         Jwt verified = decode(getOrDiscoverIssuer().accessTokenDecoder(), token);
         Instant issued = Objects.requireNonNull(verified.getIssuedAt());
@@ -235,12 +235,12 @@ public final class SingleSignOn {
         return recordClaimsAndGetOperator(validClaims(accessToken.getClaims()));
     }
 
-    /** The operator with these claims. Roles and visible callers that a newer token of the same account lacks are left out. */
+    /** The operator with these claims. If a newer token of the same account no longer grants a role or a caller, it is omitted. */
     public AuthenticatedOperator recordClaimsAndGetOperator(Claims claims) {
         List<String> authorities = accounts.recordClaimsAndGetRoles(claims);
         if (authorities == null) {
             throw credentialsInvalid(
-                    "this account has worked here as another person; your administrator must release it (docs/how-to/single-sign-on.md)");
+                    "this account is already linked to a different person; your administrator must release it (docs/how-to/single-sign-on.md)");
         }
         return new AuthenticatedOperator(claims.person(), authorities);
     }
@@ -256,12 +256,11 @@ public final class SingleSignOn {
         String person = named instanceof String || named instanceof Number ? named.toString() : "";
         if (!person.matches(Operator.NAME_PATTERN)) {
             throw loggedCredentialsInvalid("the token's claim " + claim
-                    + " names the person (refunds.sso.person-claim), and " + Operator.NAME_RULE);
+                    + " (refunds.sso.person-claim) is used as the operator's" + " name, and " + Operator.NAME_RULE);
         }
         if (claim.equals("email")
                 && !String.valueOf(token.get("email_verified")).equals("true")) {
-            throw loggedCredentialsInvalid(
-                    "the token does not say that its e-mail address is verified (email_verified)");
+            throw loggedCredentialsInvalid("the token's email address is not verified (email_verified)");
         }
         // A token that is dated in the future would count as the newest, so later tokens could not remove its roles.
         if (!(token.get("sub") instanceof String subject
@@ -286,31 +285,33 @@ public final class SingleSignOn {
             return groups instanceof Collection<?> several ? several : List.of(groups);
         }
         boolean tooManyGroups = token.get("_claim_names") instanceof Map<?, ?> omitted && omitted.containsKey(claim);
-        throw loggedCredentialsInvalid("the issuer did not send the claim " + claim + " (refunds.sso.groups-claim); "
-                + (tooManyGroups
-                        ? "Entra ID leaves it out for people in too many groups, so your administrator must limit it to"
-                                + " the groups that are assigned to this application, or use app roles"
-                        : "your administrator must add it to the tokens, or its scope to refunds.sso.scopes"));
+        throw loggedCredentialsInvalid(
+                "the identity provider did not send the claim " + claim + " (refunds.sso.groups-claim); "
+                        + (tooManyGroups
+                                ? "Entra ID omits it for people in too many groups, so your administrator must limit it to"
+                                        + " the groups that are assigned to this application, or use app roles"
+                                : "your administrator must add it to the tokens, or its scope to refunds.sso.scopes"));
     }
 
     private static Jwt decode(JwtDecoder decoder, String token) {
         try {
             return decoder.decode(token);
         } catch (BadJwtException e) {
-            throw credentialsInvalid("the token is rejected: " + describe(e));
+            throw credentialsInvalid("the token is invalid: " + describe(e));
         } catch (JwtException e) {
-            // RateLimitReachedException means that the issuer's keys were loaded just now and lack the token's key.
+            // RateLimitReachedException means that the issuer's keys were just loaded and do not include the token's
+            // key.
             // That is the token's fault, not an outage.
             throw e.getCause() instanceof RateLimitReachedException
-                    ? credentialsInvalid("the token's key is unknown")
-                    : loggedIssuerUnavailable("its keys cannot be read: " + describe(e));
+                    ? credentialsInvalid("the token's signing key is unknown")
+                    : loggedIssuerUnavailable("its signing keys could not be fetched: " + describe(e));
         }
     }
 
     private Issuer getOrDiscoverIssuer() {
         Issuer known = issuer;
         if (known == null) {
-            // Anybody can trigger a discovery by starting a login, so a failed one is not retried at once.
+            // Anybody can trigger a discovery by starting a login, so a failed one is not retried immediately.
             if (System.nanoTime() - nextDiscoveryNanos < 0) {
                 throw issuerUnavailable();
             }
@@ -343,13 +344,13 @@ public final class SingleSignOn {
     }
 
     private static ProblemException loggedIssuerUnavailable(String why) {
-        LOG.warn("the issuer of the single sign-on cannot be used: {}", why);
+        LOG.warn("the identity provider for single sign-on is unavailable: {}", why);
         return issuerUnavailable();
     }
 
     private static ProblemException issuerUnavailable() {
         return new ProblemException(
                 OperatorProblem.ISSUER_UNAVAILABLE,
-                "the single sign-on does not answer, so your roles cannot be checked; try again in a moment");
+                "the identity provider is not responding, so your roles cannot be checked; try again in a moment");
     }
 }

@@ -14,18 +14,17 @@ import org.jspecify.annotations.Nullable;
  * Overrides for a provider's contract, which is our list of what the provider guarantees. A lookup asks the provider for a refund's
  * status. A null value keeps the adapter's default.
  *
- * @param keyLife How long the provider remembers our idempotency key. With {@code 0s}, a refund whose response was lost is never sent again.
+ * @param keyLife How long the provider remembers an idempotency key. With {@code 0s}, a refund whose response was lost is never resent.
  * @param visibilityDelay how long until a refund appears in lookups
- * @param notFoundTimes how many lookups must find nothing before we believe that the provider does not have the refund
- * @param notFoundSpan The least time that must pass between the first and the last of the lookups that find nothing.
+ * @param notFoundTimes how many lookups must find nothing before we conclude that the provider does not have the refund
+ * @param notFoundSpan the minimum time between the first and last lookups that find nothing
  * @param maxRequestsPerLookup how many requests one lookup may make
- * @param polling The delays between lookups of a pending refund, such as {@code 1s,5s,1m}. The last one repeats.
- * @param pollingWithWebhooks The delays that replace {@code polling} while {@code webhook-secrets} is set, when a lookup is needed only if
- *     a webhook is lost. If you set only {@code polling}, that applies with webhooks too.
- * @param pendingFor how long a refund may be pending before it goes to review
- * @param unknownFor how long an outcome may be unknown before the refund goes to review
- * @param maxInFlight how long after we have sent a request the provider may still execute it
- * @param webhookIsProof whether an authentic webhook alone decides a refund's result, without a lookup to confirm it
+ * @param polling The delays between lookups of a pending refund, such as {@code 1s,5s,1m}. The last delay repeats.
+ * @param pollingWithWebhooks replaces {@code polling} when {@code webhook-secrets} is set
+ * @param pendingFor how long a refund can be pending before it needs review
+ * @param unknownFor how long a refund's outcome can be unknown before it needs review
+ * @param maxInFlight how long after we send a request the provider might still execute it
+ * @param webhookIsProof whether a verified webhook decides a refund's result without a confirming lookup
  */
 record ContractSettings(
         @Nullable Duration keyLife,
@@ -40,7 +39,7 @@ record ContractSettings(
         @Nullable Duration maxInFlight,
         @Nullable Boolean webhookIsProof) {
 
-    /** Applies the overrides. An invalid value throws an {@link IllegalArgumentException} that names its key. */
+    /** Applies the overrides. An invalid value throws an {@link IllegalArgumentException} that includes its key. */
     ProviderContract applyTo(ProviderContract contract) {
         KeyPromise key = contract.key();
         LookupPromise lookup = contract.lookup();

@@ -67,7 +67,8 @@ public final class InstalledProviders {
     }
 
     /**
-     * The folder of the plugins; null if there is none. Their code runs with all our rights, so the default is beside the jar, and never
+     * The folder of the plugins; null if there is none. Their code runs with the application's full privileges, so the default is beside
+     * the jar, and never
      * the working directory.
      *
      * @param configured the value of {@code REFUNDS_PLUGINS}. An empty one, as a deployment template may leave it,

@@ -20,23 +20,20 @@ import org.springframework.boot.context.properties.bind.Name;
  * The settings under {@code refunds.providers.<name>}. The provider's contract is our list of its guarantees and limits, and the ledger is
  * our own reference provider. Immutable. Call the other methods only if {@link #validate} finds no error.
  *
- * @param type The adapter to use: a built-in type such as {@code stripe}, or one that you have added. The default is the provider's name.
- * @param enabled Whether this instance calls the provider. A disabled provider needs no other setting.
- * @param baseUrl The address of its API. The default is {@code http://127.0.0.1:8090} for the ledger, the test address
- *     for Adyen, and the live address for the others.
- * @param account The merchant account, mode and region that the payments were taken with. Every built-in type but the ledger requires it,
- *     in the form that its page in docs/providers gives.
- * @param webhookSecrets The secret that signs its webhooks, or two during a rotation: {@code whsec_…} at Stripe and the
- *     ledger, and the webhook's id at PayPal. Adyen requires it. Without one, {@code POST /webhooks/<name>} is rejected.
- * @param connectTimeout How long connecting may take. The default is its contract's.
- * @param readTimeout How long a call may take, from the first byte of the request to the last byte of the response. The
- *     default is its contract's.
- * @param requestsPerSecond The rate limit for all requests to the provider, across all instances. The default is its
- *     contract's.
- * @param settlementFormat The report that {@code ./refunds settlement} takes besides our own CSV format: {@code stripe}, {@code adyen},
- *     {@code paypal}, or one that you have added. The default is the one named like its type, if there is one.
- * @param settlementDelay How long after we record a refund as paid it may be absent from the provider's settlement files before it is
- *     reported as missing. Make it longer than the time between payouts.
+ * @param type The adapter to use, such as {@code stripe}. Defaults to the provider's name.
+ * @param enabled whether this instance calls the provider
+ * @param baseUrl The provider's API URL. Defaults to the test API for Adyen, {@code http://127.0.0.1:8090} for the ledger, and the live API
+ *     for the others.
+ * @param account The merchant account that took the payments, in the format shown on the provider's page. Required for every built-in type
+ *     except the ledger.
+ * @param webhookSecrets The webhook signing secret (for PayPal, the webhook ID), or two during a rotation. Without it, webhooks are
+ *     rejected. Required for Adyen.
+ * @param connectTimeout The connection timeout. The default depends on the provider.
+ * @param readTimeout The timeout for a whole request and its response. The default depends on the provider.
+ * @param requestsPerSecond The rate limit, shared by all instances. The default depends on the provider.
+ * @param settlementFormat The format of the provider's settlement files, such as {@code stripe}. Defaults to the provider's type.
+ * @param settlementDelay How long a refund can be absent from settlement files before it is reported as missing. Set it longer than your
+ *     payout interval.
  * @param contract overrides for the provider's contract
  * @param values all of the provider's settings as text, including those that only its adapter knows; the empty name binds them from the
  *     provider's own prefix
@@ -82,7 +79,7 @@ public record ProviderProperties(
     public ProviderSettings settings() {
         URI address = baseUrl == null ? installedType().defaultBaseUrl() : baseUrl;
         if (address == null) {
-            throw new IllegalArgumentException("base-url is not set: give the provider's API address");
+            throw new IllegalArgumentException("base-url is not set: set it to the provider's API URL");
         }
         ProviderContract usual = installedType().contract();
         var wire = new ProviderContract.HttpLimits(
@@ -107,7 +104,7 @@ public record ProviderProperties(
     List<String> validate() {
         if (!InstalledProviders.types().containsKey(type)) {
             return List.of("type must be one of " + InstalledProviders.types().keySet()
-                    + ", or the jar that brings it must be in the folder REFUNDS_PLUGINS");
+                    + "; for a custom type, put its jar in the REFUNDS_PLUGINS folder");
         }
         List<String> errors = new ArrayList<>();
         if (settlementFormat != null && !InstalledProviders.formats().containsKey(settlementFormat)) {

@@ -25,37 +25,35 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * The settings under {@code refunds.*}. A caller is a service that requests refunds, and the desk is the web application in which operators
- * decide refunds that need a person. Immutable.
+ * resolve refunds that need review. Immutable.
  *
- * @param lease How long a worker that has claimed a refund has it to itself before another worker may take it over. It is longer for a
- *     provider whose timeouts need that: the time for its longest lookup, or for reading the payment and sending the refund, plus 5s.
- * @param sweepEvery The pause after each pass of housekeeping. A pass releases refunds that waited because of a low
- *     balance at the provider, matches providers' reports that came before their refund was known, and erases personal text whose retention
- *     has ended.
- * @param admissionTimeout How long a refund that the dispatcher has released from its queue waits for a worker to claim it. Then it is
- *     released again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task timeout of 10s. Terminated
- *     runs are looked for at this interval too.
- * @param retention How long text that may be personal is kept: reasons, metadata, providers' responses, operators' notes
- *     and the lines of uploaded files (see docs/how-to/retention.md). Give all instances the same value.
- * @param duplicateThresholdPercent A refund needs review while the external money that its requester has not seen is at least this
- *     percentage of the refund (see docs/explanation/duplicates.md). With 0, any unseen money is enough. Give all instances the same value.
+ * @param lease How long a worker's claim on a refund lasts before another worker can take over. Extended automatically for providers with
+ *     long timeouts.
+ * @param sweepEvery the delay between housekeeping runs, which do work such as erasing expired personal data
+ * @param admissionTimeout How long a dispatched refund waits for a worker before it is dispatched again. Keep it above Temporal's 10s
+ *     workflow task timeout.
+ * @param retention How long to keep text that may contain personal data, such as reasons and metadata (see docs/how-to/retention.md). Must
+ *     be the same on all instances.
+ * @param duplicateThresholdPercent The threshold for possible duplicates, as a percentage of the refund. A refund needs review if external
+ *     money that its requester has not seen, such as a dashboard refund, reaches this threshold (see docs/explanation/duplicates.md). With
+ *     0, any unseen amount triggers a review. Must be the same on all instances.
  * @param db the database
  * @param callers the callers that may request refunds, over HTTP or through Temporal, by name
- * @param signatureWindow How far a signature's time may differ from ours, in either direction.
- * @param maxWait The longest that a refund request with {@code Prefer: wait} waits for its provider's first answer, in whole seconds.
- *     Keep it well below the timeout of your proxy. With 0s no request waits.
- * @param workflowAuthentication Required. With {@code namespace}, whoever may start workflows in the Temporal namespace may request refunds
- *     as any caller. With {@code signature}, each request must be signed with its caller's secret. With either, any user of the namespace
- *     can cancel a refund (see docs/explanation/security.md).
- * @param allowPlainHttpBearerKeys Whether bearer keys are accepted from other machines without TLS. Set it only if nobody else can read
- *     the traffic, as with a container whose port is published on 127.0.0.1.
+ * @param signatureWindow the maximum difference between a signature's timestamp and our clock
+ * @param maxWait The longest that a request with {@code Prefer: wait} waits for the provider's first response. Keep it well below your
+ *     proxy's timeout.
+ * @param workflowAuthentication Required. With {@code namespace}, anyone who can start workflows in the Temporal namespace can request
+ *     refunds as any caller. With {@code signature}, each request must be signed with its caller's secret. In both modes, any user of the
+ *     namespace can cancel a refund (see docs/explanation/security.md).
+ * @param allowPlainHttpBearerKeys Whether to accept bearer keys from other machines without TLS. Enable it only if nobody else can read the
+ *     traffic.
  * @param providers the providers by name
  * @param desk the pages under {@code /desk}
  * @param operators the accounts that have a password
  * @param sso single sign-on for operators
  * @param review the rules for reviews
- * @param approval which of callers' refunds an operator must approve before they are sent
- * @param alone how much operators may refund and decide without a second person
+ * @param approval which refunds from callers need an operator's approval before they are sent
+ * @param alone how much operators can refund or resolve without a second approval
  */
 @ConfigurationProperties("refunds")
 public record RefundsProperties(
@@ -94,7 +92,7 @@ public record RefundsProperties(
 
         @DefaultValue("false") boolean allowPlainHttpBearerKeys,
 
-        @DefaultValue @NotEmpty(message = "is empty: set up at least one, as its page in docs/providers says")
+        @DefaultValue @NotEmpty(message = "is empty: configure at least one provider (see docs/providers)")
         Map<String, ProviderProperties> providers,
 
         @DefaultValue @Valid Desk desk,
@@ -115,25 +113,22 @@ public record RefundsProperties(
     /**
      * The database connection.
      *
-     * @param url Required. The JDBC address, {@code jdbc:mysql://host:3306/schema}, for MariaDB too. It names one host,
-     *     which always leads to the primary.
-     * @param user Required. The application's database user, who cannot rewrite the append-only tables.
-     * @param password That user's password.
-     * @param migrationUser Required for the command {@code migrate}. The user who may create tables and grant rights.
-     * @param migrationPassword That user's password. Only {@code migrate} may have it: {@code serve} refuses to start with it.
-     * @param migrationPasswordFile A file that holds that password, in place of the setting above.
-     * @param userHosts The hosts of the accounts to which {@code migrate} grants the application's rights, such as {@code
-     *     10.0.1.%,10.0.2.%}. The default is the host of the account that {@code user} logs in as from that machine, or {@code %} if it cannot
-     *     log in.
-     * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its sender's other requests
-     *     before it gets a 429
-     * @param checkEvery How often each instance checks that the database has lost no data, and that its Temporal namespace still
-     *     belongs to this database.
+     * @param url Required. The JDBC URL of the primary, such as {@code jdbc:mysql://host:3306/schema}, also for MariaDB. Only one host is
+     *     allowed.
+     * @param user Required. The application's database user.
+     * @param password the password of the application's database user
+     * @param migrationUser Required for {@code migrate}. The user that creates tables and grants privileges.
+     * @param migrationPassword The migration user's password. {@code serve} does not start if this is set.
+     * @param migrationPasswordFile a file that contains the migration user's password
+     * @param userHosts The hosts of the application user's MySQL accounts, such as {@code 10.0.1.%}, for {@code migrate}. Detected
+     *     automatically if possible, otherwise {@code %}.
+     * @param requestTimeout how long an HTTP request waits for the database before it fails with 503 or 429
+     * @param checkEvery how often each instance checks for data loss, and that the Temporal namespace still belongs to this database
      */
     public record Db(
             @Nullable String url,
 
-            @NotBlank(message = "(REFUNDS_DB_USER) is not set: give the application's database user") @Nullable
+            @NotBlank(message = "(REFUNDS_DB_USER) is not set: set it to the application's database user") @Nullable
             String user,
 
             @DefaultValue("") String password,
@@ -142,8 +137,8 @@ public record RefundsProperties(
             @DefaultValue("")
             @Size(
                     max = 0,
-                    message = "(REFUNDS_DB_MIGRATION_PASSWORD) must not be in the process that serves:"
-                            + " run the command migrate with it, then serve without it")
+                    message = "(REFUNDS_DB_MIGRATION_PASSWORD) must not be set for the serve command:"
+                            + " set it only for the migrate command")
             String migrationPassword,
 
             @DefaultValue("") String migrationPasswordFile,
@@ -158,8 +153,9 @@ public record RefundsProperties(
             Duration checkEvery) {
 
         public static final String URL_RULE =
-                "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too), with one host"
-                        + " that always leads to the primary, such as a router: the driver's own failover does not find it";
+                "refunds.db.url (REFUNDS_DB_URL) must be set to a URL like jdbc:mysql://host:3306/schema (also for MariaDB)."
+                        + " Use a single host that always points to the primary, such as a router;"
+                        + " the driver's multi-host failover is not supported";
 
         public static boolean isValidUrl(@Nullable String url) {
             return url != null && url.matches("jdbc:mysql://[^/]*/[^?]+(\\?.*)?") && !hasSeveralHosts(url);
@@ -195,13 +191,12 @@ public record RefundsProperties(
     /**
      * One service that may request refunds.
      *
-     * @param secrets Required. The secret that the caller signs with (see docs/reference/signed-requests.md), or two
-     *     during a rotation. Each has at least 32 bytes: {@code openssl rand -hex 32}.
-     * @param requestsPerSecond How many requests the caller may send to each instance. Bursts may be twice as large.
-     * @param limits How many minor units the caller may refund in a day (UTC). Without an entry for any currency, there is no limit. Once
-     *     one is set, currencies without one are rejected.
-     * @param bearerKeyHashes The SHA-256 of each bearer key that the caller may send in place of a signature, in
-     *     lower-case hex.
+     * @param secrets Required. The caller's signing secret of at least 32 bytes, or two during a rotation (see
+     *     docs/reference/signed-requests.md).
+     * @param requestsPerSecond the caller's rate limit on each instance
+     * @param limits The caller's daily refund limit (UTC), in minor units. Unlimited by default. If any currency has a limit, refunds in
+     *     unlisted currencies are rejected.
+     * @param bearerKeyHashes the SHA-256 hashes, in lowercase hex, of bearer keys that the caller can use instead of a signature
      * @param events where webhooks about the caller's refunds are sent
      */
     public record CallerSettings(
@@ -236,17 +231,15 @@ public record RefundsProperties(
     /**
      * The operators' web pages.
      *
-     * @param sessionKey Required with operators or single sign-on. A random secret of at least 32 characters, the same on
-     *     all instances, which encrypts the sessions. Changing it logs everybody out.
-     * @param idleTimeout How long a session at the desk lasts without use.
-     * @param url The address at which operators open the desk, such as {@code https://refunds.example/desk}. Temporal's UI shows it beside each refund.
-     * @param chatWebhook A secret. The address of a chat's incoming webhook, which is told when something enters the inbox (see
-     *     docs/how-to/desk.md). It needs {@code refunds.desk.url} with its host. Give all instances the same value.
-     * @param temporalUi The address of Temporal's UI. With it, the page of each refund that is no longer queued links to its workflow.
-     * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
-     *     id of it. The default is that of the provider's type, if it has one.
-     * @param searchMetadata The fields of refunds' metadata whose values operators can search for, such as {@code email,ticket}. Spell
-     *     them as the callers do. A field that you add also finds the refunds that are stored already.
+     * @param sessionKey Required if there are operators. A random secret of at least 32 characters that encrypts sessions. Must be the same
+     *     on all instances.
+     * @param idleTimeout how long an idle desk session lasts
+     * @param url the desk's URL for links, such as {@code https://refunds.example/desk}
+     * @param chatWebhook A secret chat webhook URL that is notified of new inbox items. Requires an absolute {@code refunds.desk.url}. Must
+     *     be the same on all instances.
+     * @param temporalUi the URL of the Temporal UI, for links from refunds to their workflows
+     * @param dashboards the URL of a payment in the provider's dashboard, with {@code {payment}} as a placeholder for its ID
+     * @param searchMetadata the refund metadata fields that operators can search, such as {@code email,ticket}
      */
     public record Desk(
             @DefaultValue("") String sessionKey,
@@ -255,16 +248,19 @@ public record RefundsProperties(
             Duration idleTimeout,
 
             @DefaultValue("/desk")
-            @Pattern(regexp = "(https?://\\S+)?/desk", message = "must be like https://host/desk")
+            @Pattern(regexp = "(https?://\\S+)?/desk", message = "must be a URL like https://host/desk")
             String url,
 
             @DefaultValue("") String chatWebhook,
 
-            @DefaultValue("") @Pattern(regexp = "|https?://\\S+", message = "must be like https://host")
+            @DefaultValue("") @Pattern(regexp = "|https?://\\S+", message = "must be a URL like https://host")
             String temporalUi,
 
             @DefaultValue
-            Map<String, @Pattern(regexp = "https?://\\S+", message = "must be like https://host/{payment}") String>
+            Map<
+                            String,
+                            @Pattern(regexp = "https?://\\S+", message = "must be a URL like https://host/{payment}")
+                            String>
                     dashboards,
 
             @DefaultValue List<String> searchMetadata) {
@@ -278,16 +274,14 @@ public record RefundsProperties(
     /**
      * One operator account.
      *
-     * @param name Required. What is typed at the login: 1 to 57 characters of {@code A-Z a-z 0-9 . _ @ + ' -}. Case
-     *     does not matter.
-     * @param password Required. Either {@code {bcrypt}} and a hash of strength 10 or more ({@code htpasswd -nbB -C
-     *     12}), or {@code {noop}} and a random secret of at least 32 characters.
-     * @param roles Required. A {@code viewer} reads, a {@code reviewer} proposes decisions on refunds, and an {@code approver} approves the
-     *     proposals of others (see docs/how-to/reviews.md).
-     * @param person The person who owns the account; by default the account's name. Actions are recorded under this value, and one account
-     *     cannot approve what another account of the same person has proposed. With single sign-on, each reviewer and approver needs it.
-     * @param callers The only callers whose refunds, payments and batches this account may see and change. By default,
-     *     all.
+     * @param name Required. The login name, which is case-insensitive.
+     * @param password Required. {@code {bcrypt}} followed by a hash of cost 10 or more, or {@code {noop}} followed by a random secret of at
+     *     least 32 characters.
+     * @param roles Required. A {@code viewer} reads, a {@code reviewer} proposes decisions, and an {@code approver} approves other
+     *     operators' proposals.
+     * @param person The account's owner, who cannot approve their own proposals from another account. Defaults to the login name. With
+     *     single sign-on, required for reviewers and approvers.
+     * @param callers Restricts the account to these callers' data. Defaults to all callers.
      */
     public record Operator(
             @DefaultValue("") @Pattern(regexp = NAME_PATTERN, message = NAME_RULE)
@@ -314,8 +308,8 @@ public record RefundsProperties(
                 "\\{bcrypt}\\$2[aby]\\$(1[0-9]|2[0-9]|3[01])\\$[./A-Za-z0-9]{53}|\\{noop}\\S{32,}";
         private static final String PASSWORD_RULE =
                 "must be {bcrypt} with a hash of strength 10 or more (htpasswd -nbB -C 12),"
-                        + " or {noop} with a machine-made secret of at least 32 characters (openssl rand -hex 32)";
-        private static final String ROLES_RULE = "must be among viewer, reviewer and approver, and at least one";
+                        + " or {noop} with a random secret of at least 32 characters (openssl rand -hex 32)";
+        private static final String ROLES_RULE = "must be one or more of viewer, reviewer and approver";
 
         /** The name that is recorded with everything that this account does. */
         public String personOrLoginName() {
@@ -331,16 +325,15 @@ public record RefundsProperties(
     /**
      * The rules for operators' decisions on refunds in manual review.
      *
-     * @param allowPlainHttp Whether passwords are accepted from other machines without TLS. Set it only on a network
-     *     that is already encrypted.
+     * @param allowPlainHttp Whether to accept passwords from other machines without TLS. Enable it only on an encrypted network.
      */
     public record Review(@DefaultValue("false") boolean allowPlainHttp) {}
 
     /**
-     * Which of callers' refunds an operator must approve before they are sent.
+     * Which refunds from callers need an operator's approval before they are sent.
      *
-     * @param above How many minor units of one payment are refunded without an operator's approval. If no currency is
-     *     set, no caller's refund needs an approval. Once one is set, every refund in an unlisted currency needs one.
+     * @param above How much callers can refund on one payment without an operator's approval, in minor units. Unlimited by default. If any
+     *     currency is set, refunds in unlisted currencies always need approval.
      */
     public record Approval(@DefaultValue Map<String, Long> above) {
 
@@ -351,12 +344,12 @@ public record RefundsProperties(
     }
 
     /**
-     * How much operators may refund and decide without a second person. A currency needs both limits.
+     * How much operators can refund or resolve without a second approval. A currency needs both limits.
      *
-     * @param perPayment How many minor units of one payment reviewers may refund or decide without a second person, in all (see
-     *     docs/how-to/reviews.md). By default, and in a currency that is not listed, everything needs two people.
-     * @param perDay How many minor units all reviewers together may refund or decide without a second person in one day (UTC). Required
-     *     for each currency of {@code per-payment}.
+     * @param perPayment The total that reviewers can refund or resolve on one payment without a second approval, in minor units. By
+     *     default, and in unlisted currencies, a second approval is always required.
+     * @param perDay The total that all reviewers together can refund or resolve in one day (UTC) without a second approval, in minor units.
+     *     Required for each currency in {@code per-payment}.
      */
     public record Alone(
             @DefaultValue Map<String, Long> perPayment,
@@ -378,10 +371,9 @@ public record RefundsProperties(
     /**
      * The caller's webhook endpoint for events about its refunds. If both values are empty, no events are sent.
      *
-     * @param url Where the caller's events are sent (see docs/how-to/events.md): an http or https address without user
-     *     info or fragment. Without it, none are sent.
-     * @param secret Required with an address. It signs the events: {@code whsec_} and the base64 of 24 to 64 random
-     *     bytes.
+     * @param url the URL that receives the caller's events (see docs/how-to/events.md)
+     * @param secret Required with {@code events.url}. The signing secret for events: {@code whsec_} followed by 24 to 64 random bytes in
+     *     base64.
      */
     public record EventReceiver(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
@@ -416,7 +408,7 @@ public record RefundsProperties(
         return SettingsValidator.validate(this);
     }
 
-    /** How a workflow's request proves its caller. */
+    /** How the caller of a refund workflow is authenticated. */
     public enum WorkflowAuthentication {
         NAMESPACE,
         SIGNATURE

@@ -67,29 +67,30 @@ public final class SettingsCheck {
         SettingsValidator.addErrorUnless(
                 errors,
                 Files.isDirectory(temporary) && Files.isWritable(temporary),
-                "java.io.tmpdir must be a folder that can be written, and " + temporary
-                        + " is not: mount a volume there, or name another with -Djava.io.tmpdir");
+                "java.io.tmpdir must be a writable folder, but " + temporary + " is not: mount a volume there,"
+                        + " or choose another folder with -Djava.io.tmpdir");
         for (int i = 0; i < properties.operators().size(); i++) {
             String key = PREFIX + ".operators[" + i + "].callers";
             SettingsValidator.addErrorUnless(
                     errors,
                     !settings.bind(key, String.class).map(String::isBlank).orElse(false),
                     key
-                            + " is empty: name the account's callers, or remove the account. Without this setting it sees all callers");
+                            + " is empty: list the account's callers, or remove the account. If you remove only this setting,"
+                            + " the account sees all callers");
         }
         String passwordFile = properties.db().migrationPasswordFile();
         SettingsValidator.addErrorUnless(
                 errors,
                 passwordFile.isBlank() || !Files.isReadable(Path.of(passwordFile)),
-                "refunds.db.migration-password-file must not be readable by the process that serves: only the command migrate needs it");
+                "refunds.db.migration-password-file must not be readable by the serve command: only the migrate command needs it");
         errors.addAll(0, binder.errors());
         errors.addAll(properties.validate());
         return errors;
     }
 
     /**
-     * The database's settings, for a command that needs no others. Those may be missing or incomplete, as in a migration job that does not
-     * get the application's secrets. Such a job may also get a variable of the user's own without the file whose placeholder names it.
+     * The database's settings, for a command that needs no others. The other settings are not checked, because a migration job may get only
+     * some of the application's variables and files.
      *
      * @throws StartupException if one of the database's settings has an unknown name, or a value of the wrong form
      */
@@ -113,8 +114,8 @@ public final class SettingsCheck {
         binder.rejectUnknown(knownSettings(settings));
         List<String> errors = new ArrayList<>(binder.errors());
         if (bound == null) {
-            errors.add("no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
-                    + " docs/providers lists");
+            errors.add(
+                    "no provider with that name is configured: set its REFUNDS_PROVIDERS_<NAME>_… variables (see docs/providers)");
         } else {
             bound.validate().forEach(error -> errors.add("refunds.providers." + name + "." + error));
         }
@@ -131,7 +132,8 @@ public final class SettingsCheck {
 
     private static KnownSettings knownSettings(RefundsProperties properties) {
         Map<String, Set<String>> adapterKeys = new HashMap<>();
-        // An enabled provider of such a type is rejected for its type.
+        // The keys of a provider with an unknown type are not checked, because the unknown type is already reported as
+        // an error.
         Set<String> ofUnknownType = new HashSet<>();
         properties.providers().forEach((name, provider) -> {
             String group = "refunds.providers." + name;

@@ -22,7 +22,7 @@ public final class SettingsFiles {
 
     private static final List<String> COMPARED_PREFIXES = List.of("refunds", "server.ssl");
 
-    // Tomcat reads the files that these name only once. An SSL bundle can reload its own.
+    // Tomcat reads these certificate files only once. An SSL bundle is not listed, because it can reload its files.
     private static final Set<String> CERTIFICATE_FILES = Set.of("server.ssl.certificate", "server.ssl.key-store");
 
     private final ConfigurableEnvironment environment;

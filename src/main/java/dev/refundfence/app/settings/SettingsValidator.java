@@ -46,7 +46,7 @@ final class SettingsValidator {
                 .forEach(operator -> addErrorUnless(
                         errors,
                         names.add(operator.name().toLowerCase(Locale.ROOT)),
-                        "refunds.operators has a name twice; names are case-insensitive"));
+                        "refunds.operators has a duplicate name; names are case-insensitive"));
         addErrorUnless(
                 errors,
                 settings.desk().sessionKey().matches("\\S{32,}")
@@ -59,7 +59,7 @@ final class SettingsValidator {
             addErrorUnless(
                     errors,
                     settings.desk().url().startsWith("http"),
-                    "refunds.desk.url must be like https://host/desk, because the chat's notices link to it");
+                    "refunds.desk.url must be an absolute URL like https://host/desk, because chat notifications link to it");
         }
         errors.addAll(settings.sso().validate());
         addErrorUnless(
@@ -68,8 +68,9 @@ final class SettingsValidator {
                         || settings.operators().stream()
                                 .allMatch(operator -> !operator.person().isEmpty()
                                         || Set.of("viewer").containsAll(operator.roles())),
-                "refunds.operators[].person must be set for each reviewer and approver, because single sign-on is on: give the"
-                        + " value of refunds.sso.person-claim for whoever knows the password, who could otherwise approve their own proposal");
+                "refunds.operators[].person must be set for each reviewer and approver, because single sign-on is on."
+                        + " Set it to the account owner's value of the claim in refunds.sso.person-claim;"
+                        + " otherwise the owner could approve their own proposals");
         Set<String> keys = new HashSet<>();
         settings.callers().forEach((caller, callerSettings) -> {
             CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), errors);
@@ -94,13 +95,13 @@ final class SettingsValidator {
         addErrorUnless(
                 errors,
                 alone.perPayment().keySet().equals(alone.perDay().keySet()),
-                "refunds.alone.per-payment and refunds.alone.per-day must name the same currencies, because acting alone needs both limits");
+                "refunds.alone.per-payment and refunds.alone.per-day must list the same currencies, because both limits apply");
         checkAmounts(errors, "refunds.approval.above.", settings.approval().above());
         checkReferences(errors, settings);
         return List.copyOf(errors);
     }
 
-    /** Checks the settings that name a provider or a caller, because under a misspelt name they would not apply. */
+    /** Checks the settings that refer to a provider or a caller, because under a misspelt name they would not apply. */
     private static void checkReferences(List<String> errors, RefundsProperties settings) {
         Set<String> providers = settings.providers().keySet();
         checkAmong(
@@ -117,7 +118,7 @@ final class SettingsValidator {
     }
 
     private static void checkAmong(List<String> errors, String key, Collection<String> named, Set<String> configured) {
-        addErrorUnless(errors, configured.containsAll(named), key + " may name only " + new TreeSet<>(configured));
+        addErrorUnless(errors, configured.containsAll(named), key + " may contain only " + new TreeSet<>(configured));
     }
 
     /** The error text, such as {@code refunds.lease must be …}. It omits the value, which may be a secret. */

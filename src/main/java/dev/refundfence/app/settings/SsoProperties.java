@@ -17,32 +17,27 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Single sign-on by OpenID Connect for the desk, the operators' web application (docs/how-to/single-sign-on.md). A caller is a service that
  * requests refunds. Immutable.
  *
- * @param issuer The issuer's address, exactly as its tokens name it. It must be https, except on this machine. Without
- *     it, single sign-on is off.
- * @param clientId Required with an issuer. The desk's OAuth client id at the issuer.
- * @param clientSecret Required with an issuer. The desk's OAuth client secret. Changing it ends all sessions that began by single sign-on.
- * @param scopes The OAuth scopes that the desk asks for. With them, the issuer must send the person claim, the groups
- *     claim and a refresh token.
- * @param authorizationParameters Further parameters of the authorization request, each as {@code name=value}, such as
- *     {@code access_type=offline}.
- * @param personClaim Required with an issuer. The claim that is the same in all accounts of one person, and that nobody
- *     can choose for themselves. Its value has 1 to 57 characters of {@code A-Z a-z 0-9 . _ @ + ' -}.
- * @param groupsClaim The claim that lists an account's groups. It must not be nested in another.
- * @param roles The groups that have the role {@code viewer}, {@code reviewer} or {@code approver}. With an issuer, at
- *     least one is required.
- * @param callers The groups that may see this caller's refunds. Once this or {@code all-callers} is set, an account
- *     sees only the callers that its groups give it.
- * @param allCallers The groups that may see every caller, and the pages about the whole installation.
- * @param audience The audience that an access token for the operator API must name. It must differ from the desk's id.
- *     Without it, no token is accepted.
- * @param maxAge For how long an account's roles are trusted without a newer token. At the desk it counts from the issuer's last answer, and
- *     at the API from the token's {@code iat}.
+ * @param issuer The OpenID Connect issuer URL, exactly as it appears in tokens. Setting it turns on single sign-on.
+ * @param clientId Required for single sign-on. The desk's OAuth client ID.
+ * @param clientSecret Required for single sign-on. The desk's OAuth client secret.
+ * @param scopes The OAuth scopes to request. They must yield the person claim, the groups claim and a refresh token.
+ * @param authorizationParameters extra parameters for the authorization request, such as {@code access_type=offline}
+ * @param personClaim Required for single sign-on. A claim that identifies a person across all their accounts, and that users cannot change
+ *     themselves.
+ * @param groupsClaim the top-level claim that lists an account's groups
+ * @param roles The groups that have the role {@code viewer}, {@code reviewer} or {@code approver}. Single sign-on requires at least one.
+ * @param callers The groups that can see this caller's refunds. If this or {@code all-callers} is set, accounts see only the callers
+ *     granted to their groups.
+ * @param allCallers the groups that can see every caller and the system-wide pages
+ * @param audience The audience required in access tokens for the operator API. Must differ from {@code client-id}. If unset, tokens are
+ *     rejected.
+ * @param maxAge how long an account's roles are trusted before a newer token is required
  */
 public record SsoProperties(
         @DefaultValue("")
         @Pattern(
                 regexp = "|https://[^\\s?#]+|http://(localhost|127\\.0\\.0\\.1)(:\\d+)?(/[^\\s?#]*)?",
-                message = "must be like https://host/path; http is for this machine only")
+                message = "must be a URL like https://host/path; http is allowed only for localhost")
         String issuer,
 
         @DefaultValue("") String clientId,
@@ -53,7 +48,7 @@ public record SsoProperties(
         List<
                         @Pattern(
                                 regexp = EXTRA_PARAMETER_PATTERN,
-                                message = "must be name=value, and not one that the desk sets itself")
+                                message = "must be name=value, and must not be a parameter that the desk sets itself")
                         String>
                 authorizationParameters,
 
@@ -100,27 +95,30 @@ public record SsoProperties(
             SettingsValidator.addErrorUnless(
                     errors,
                     Stream.of(clientId, clientSecret, audience).allMatch(String::isEmpty) && roles.isEmpty(),
-                    "refunds.sso.issuer is not set, but other keys of refunds.sso are");
+                    "refunds.sso.issuer is not set, but other refunds.sso settings are");
             return errors;
         }
         SettingsValidator.addErrorUnless(
-                errors, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
+                errors, !clientId.isBlank(), "refunds.sso.client-id must be set to the desk's OAuth client ID");
         SettingsValidator.addErrorUnless(
-                errors, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
+                errors,
+                !clientSecret.isBlank(),
+                "refunds.sso.client-secret must be set to the desk's OAuth client secret");
         SettingsValidator.addErrorUnless(
                 errors,
                 !personClaim.isBlank(),
-                "refunds.sso.person-claim must name a claim that is the same in all accounts of one person, such as an employee's id;"
-                        + " email will do only if no person has two addresses");
+                "refunds.sso.person-claim must be set to a claim that identifies a person across all their accounts,"
+                        + " such as an employee ID; use email only if nobody has two addresses");
         SettingsValidator.addErrorUnless(
                 errors,
                 !audience.equals(clientId) || audience.isEmpty(),
-                "refunds.sso.audience must differ from client-id, or the desk's ID tokens would open the operator API");
+                "refunds.sso.audience must differ from client-id, or the operator API would accept the desk's ID tokens");
         SettingsValidator.addErrorUnless(errors, scopes.contains("openid"), "refunds.sso.scopes must include openid");
         SettingsValidator.addErrorUnless(
                 errors,
                 !roles.isEmpty() && ROLES.containsAll(roles.keySet()),
-                "refunds.sso.roles must name groups for some of " + ROLES + ", like refunds.sso.roles.viewer=support");
+                "refunds.sso.roles must assign groups to one or more of " + ROLES
+                        + ", for example refunds.sso.roles.viewer=support");
         return errors;
     }
 

@@ -29,7 +29,7 @@ public class StartupException extends RuntimeException implements ExitCodeGenera
 
     public static StartupException wrongConfiguration(List<String> errors) {
         return new StartupException(
-                EXIT_WRONG_CONFIGURATION, "The configuration is wrong:\n  - " + String.join("\n  - ", errors), null);
+                EXIT_WRONG_CONFIGURATION, "Invalid configuration:\n  - " + String.join("\n  - ", errors), null);
     }
 
     /**
@@ -47,7 +47,7 @@ public class StartupException extends RuntimeException implements ExitCodeGenera
                         wrongConfiguration(List.of(StrictBinder.typeError(wrong.getName(), wrong.getTarget()))));
             }
             if (cause instanceof PortInUseException busy) {
-                String fix = "port " + busy.getPort() + " is taken by another program. Stop that program, or set"
+                String fix = "port " + busy.getPort() + " is in use by another program. Stop that program, or set"
                         + " SERVER_PORT (requests) or MANAGEMENT_SERVER_PORT (health) to another port.";
                 return Optional.of(new StartupException(EXIT_PORT_TAKEN, fix, busy));
             }
@@ -55,7 +55,7 @@ public class StartupException extends RuntimeException implements ExitCodeGenera
         return Optional.empty();
     }
 
-    /** A required service is unavailable or misconfigured. {@code what} names the service, its address and the fix. */
+    /** A required service is unavailable or misconfigured. {@code what} is the message, with the service, its address and the fix. */
     public static StartupException serviceUnusable(String what, @Nullable Throwable cause) {
         return new StartupException(EXIT_SERVICE_UNUSABLE, what, cause);
     }

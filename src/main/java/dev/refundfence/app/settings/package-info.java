@@ -1,4 +1,4 @@
-/** The settings under {@code refunds}, and the checks that reject a start with wrong ones. */
+/** The settings under {@code refunds}, and their validation at startup. */
 @NullMarked
 package dev.refundfence.app.settings;
 

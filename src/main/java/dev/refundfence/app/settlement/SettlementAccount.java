@@ -23,22 +23,27 @@ public record SettlementAccount(String provider, String account, ReportFormat fo
     /** Detects the format from the header. Throws {@link IllegalArgumentException} unless it is this provider's or our plain CSV. */
     ReportFormat formatOf(CsvFile csv) {
         ReportFormat plain = new PlainReport.Format();
-        String takes = format.name().equals(plain.name())
+        String accepted = format.name().equals(plain.name())
                 ? plain.title()
                 : format.title() + " as it was downloaded, or " + plain.title();
         ReportFormat found = Stream.concat(Stream.of(plain, format), InstalledProviders.formats().values().stream())
                 .filter(any -> any.recognises(csv.header()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("its header matches no known format. Upload " + takes));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the file's header matches no known format. Upload " + accepted));
         if (!List.of(plain.name(), format.name()).contains(found.name())) {
-            throw new IllegalArgumentException("it is " + found.title() + ", and " + provider + " takes " + takes
-                    + ". Name the provider that it is from, or set refunds.providers." + provider
-                    + ".settlement-format");
+            throw new IllegalArgumentException(
+                    "the file is " + found.title() + ", but " + provider + " accepts " + accepted
+                            + ". Choose the provider that the file came from, or set refunds.providers." + provider
+                            + ".settlement-format");
         }
         return found;
     }
 
-    /** Opens the file to be read once. It is checked against our account without the "/mode" or "/region" suffix, which reports lack. */
+    /**
+     * Opens the file to be read once. It is checked against our account without the "/mode" or "/region" suffix, which reports do not
+     * include.
+     */
     Report open(CsvFile csv) {
         return formatOf(csv)
                 .open(csv, account.equals(ProviderSettings.NO_ACCOUNT) ? "" : account.replaceFirst("/.*", ""));

@@ -50,7 +50,7 @@ final class SettlementFileCheck {
         LineErrors errors = report.readAll(this::addLine);
         addErrorsForRepeats(errors);
         if (errors.count() > 0) {
-            throw new IllegalArgumentException(errors.count() + " of " + report.rowCount() + " lines are wrong:\n  "
+            throw new IllegalArgumentException(errors.count() + " of " + report.rowCount() + " lines are invalid:\n  "
                     + String.join("\n  ", errors.firstErrors()));
         }
         warning = report.warning();
@@ -80,7 +80,7 @@ final class SettlementFileCheck {
         return firstLines;
     }
 
-    /** Why the file may be incomplete or of another account; null if there is no sign of that. */
+    /** Why the file may be incomplete or from another account; null if there is no sign of that. */
     @Nullable
     String warning() {
         return warning;
@@ -89,8 +89,8 @@ final class SettlementFileCheck {
     private void addLine(SettlementLine line) {
         totalMinor += line.amount().minor();
         if (++lineCount > MAX_LINES || totalMinor > MAX_TOTAL_MINOR) {
-            throw new IllegalArgumentException(
-                    "it has more than " + MAX_LINES + " refunds, or their sum is too large; download shorter periods");
+            throw new IllegalArgumentException("the file has more than " + MAX_LINES
+                    + " refunds, or their sum is too large; download shorter periods");
         }
         if (firstLines.size() < SettlementFiles.CHUNK_SIZE) {
             firstLines.add(line);
@@ -108,15 +108,15 @@ final class SettlementFileCheck {
                 lineHashes.build().toArray(),
                 1,
                 errors,
-                "it repeats line %d; upload each report once, as it was downloaded");
+                "duplicate of line %d; upload each report once, as it was downloaded");
         if (errors.count() == 0) {
             reportRepeats(
                     rows,
                     refundIdHashes.build().toArray(),
                     MAX_LINES_PER_REFUND,
                     errors,
-                    "the refund of line %d is on more than " + MAX_LINES_PER_REFUND
-                            + " lines; is the column of its id right?");
+                    "the refund on line %d appears on more than " + MAX_LINES_PER_REFUND
+                            + " lines; check the refund ID column");
         }
     }
 

@@ -156,7 +156,7 @@ public final class Settlements {
             own.close();
             throw new ProblemException(
                     OperatorProblem.TOO_MANY_FILES,
-                    "other files are being stored; upload this one again in a minute",
+                    "too many files are being processed; retry the upload in a minute",
                     Duration.ofMinutes(1));
         }
         return () -> {
@@ -168,7 +168,7 @@ public final class Settlements {
     public SettlementFile fileOrThrow(long id) {
         SettlementFile file = files.find(id);
         if (file == null) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no settlement file " + id);
+            throw new ProblemException(RequestProblem.NOT_FOUND, "no such settlement file: " + id);
         }
         return file;
     }
@@ -178,7 +178,7 @@ public final class Settlements {
     }
 
     /**
-     * Compares the file with our present records. Anything older than {@code since} (ISO 8601: a day in UTC, or a time with its offset) is
+     * Compares the file with our current records. Anything older than {@code since} (ISO 8601: a day in UTC, or a time with its offset) is
      * left out; if that is null, the file's own dates decide the period.
      */
     public Statement statement(long id, @Nullable String since) {
@@ -191,7 +191,7 @@ public final class Settlements {
         if (reason.isBlank() || reason.length() > MAX_REASON_LENGTH) {
             throw new ProblemException(
                     RequestProblem.BODY_INVALID,
-                    "reason must say what you found out, in at most " + MAX_REASON_LENGTH + " characters");
+                    "reason must explain the difference, in at most " + MAX_REASON_LENGTH + " characters");
         }
     }
 
@@ -211,12 +211,12 @@ public final class Settlements {
                 reason.strip())) {
             throw new ProblemException(
                     OperatorProblem.DIFFERENCE_CHANGED,
-                    "this refund has no such open difference now; look at the statement again");
+                    "this difference has changed or is no longer open; reload the statement");
         }
     }
 
-    // On a thread of its own, like an upload's comparison, because a large file takes so long that the task would count
-    // as hanging.
+    // Runs on a separate thread, because a large file takes so long that the scheduled task would be reported as
+    // hanging.
     @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     void resumeInBackground() {
         Thread.ofVirtual()
@@ -266,8 +266,8 @@ public final class Settlements {
         try (CsvFile csv = upload.openCsv()) {
             SettlementFileCheck check = new SettlementFileCheck(csv, account);
             if (refunds != null && refunds != check.refundCount()) {
-                throw new IllegalArgumentException("it has " + check.refundCount() + " refunds, and you expect "
-                        + refunds + " (returns do not count). Download it again");
+                throw new IllegalArgumentException("the file has " + check.refundCount() + " refunds, but you expected "
+                        + refunds + " (returned refunds are not counted). Download the file again");
             }
             return check;
         } catch (IllegalArgumentException wrong) {
@@ -280,7 +280,7 @@ public final class Settlements {
         if (check.warning() == null
                 && check.firstLines().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
                 && !files.matchesAnyRecord(account.provider(), account.account(), check.firstLines())) {
-            return "it seems to be of another account: our records have none of its first "
+            return "the file seems to be from another account: our records have none of its first "
                     + check.firstLines().size() + " refunds, and none of their payments";
         }
         return check.warning();
@@ -295,7 +295,7 @@ public final class Settlements {
             }
             files.compareAndStoreEvidence(file);
         } catch (IOException | RuntimeException e) {
-            LOG.error("Settlement file {} is not done; upload it again", file.id(), e);
+            LOG.error("Settlement file {} could not be processed; upload it again", file.id(), e);
         } finally {
             fileIdsInProgress.remove(file.id());
             releaseSlot.run();
@@ -333,7 +333,8 @@ public final class Settlements {
         SettlementFile file = fileOrThrow(id);
         if (!file.state().equals(SettlementFile.DONE)) {
             throw new ProblemException(
-                    OperatorProblem.FILE_NOT_PROCESSED, "the file has no statement yet: its state is " + file.state());
+                    OperatorProblem.FILE_NOT_PROCESSED,
+                    "the file has not been processed yet: its state is " + file.state());
         }
         return file;
     }
@@ -343,7 +344,7 @@ public final class Settlements {
                 .filter(account -> account.provider().equals(provider))
                 .findFirst()
                 .orElseThrow(() ->
-                        new ProblemException(RequestProblem.NOT_FOUND, "no provider is configured under this name"));
+                        new ProblemException(RequestProblem.NOT_FOUND, "no provider with this name is configured"));
     }
 
     public static Instant parseSince(String text) {

@@ -40,26 +40,27 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         JsonNode file = statement.path("file");
         JsonNode content = file.path("content");
         printLine("Settlement statement of " + text(content, "provider") + ", account " + text(content, "account"));
-        printLine("  file     " + text(content, "name") + " (" + text(content, "format") + ", "
+        printLine("  file      " + text(content, "name") + " (" + text(content, "format") + ", "
                 + text(content, "refund_lines") + " refund lines)");
-        printLine("  SHA-256  " + text(content, "sha256"));
+        printLine("  SHA-256   " + text(content, "sha256"));
         printLine("  uploaded  " + formatTime(file, "uploaded_at") + " by " + text(file, "uploaded_by"));
-        printLine("  books    " + formatTime(statement, "since") + " to " + formatTime(statement, "until")
-                + ", as they were at " + formatTime(statement, "made_at"));
+        printLine("  period    " + formatTime(statement, "since") + " to " + formatTime(statement, "until")
+                + ", compared at " + formatTime(statement, "made_at"));
         if (content.hasNonNull("ignored_warning")) {
-            printLine("  forced   although " + text(content, "ignored_warning"));
+            printLine("  forced    although " + text(content, "ignored_warning"));
         }
         if (content.hasNonNull("skipped_rows")) {
-            printLine("  not read " + text(content, "skipped_rows")
-                    + ": these rows may be refunds or disputes, so look at them in the file");
+            printLine("  skipped   " + text(content, "skipped_rows")
+                    + ": these rows may be refunds or disputes, so check them in the file");
         }
         if (!InstalledProviders.hasEndMarker(text(content, "format"))) {
             printLine(
-                    "  This kind of file does not show whether it is complete; --refunds N checks it against the provider's summary.");
+                    "  This file format does not show whether the file is complete. Use --refunds N to check it against the"
+                            + " provider's summary.");
         }
         if (statement.path("booked_after_last_row").asLong() > 0) {
             printLine("  " + text(statement, "booked_after_last_row")
-                    + " refunds were booked after its last row and are in no file yet.");
+                    + " refunds were recorded as paid after the file's last row, and are not in any file yet.");
         }
         printTotals();
         statement.path("counts").forEach(this::printDifferences);
@@ -67,7 +68,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         printLine("");
         printLine(
                 open == 0
-                        ? "Nothing is open."
+                        ? "No open differences."
                         : open + (open == 1 ? " difference is open." : " differences are open."));
     }
 
@@ -78,18 +79,24 @@ public record StatementText(PrintWriter out, JsonNode statement) {
             for (String sum : TOTAL_COLUMNS) {
                 long count = total.path(sum).path("count").asLong();
                 Money amount = new Money(total.path(sum).path("minor").asLong(), text(total, "currency"));
-                row.put(sum, count == 0 ? "-" : amount + " (" + count + ")");
+                row.put(totalHeading(sum), count == 0 ? "-" : amount + " (" + count + ")");
             }
         }
-        TextTables.printSection(out, "Totals (and number of refunds)", rows, String.join(" ", TOTAL_COLUMNS));
+        TextTables.printSection(
+                out, "Totals (and number of refunds)", rows, totalHeading(String.join(" ", TOTAL_COLUMNS)));
         if (statement.path("amounts_not_compared").asLong() > 0) {
             printLine("  The file has " + text(statement, "amounts_not_compared")
                     + " refunds only in the payout's currency, so their"
                     + " amounts were not compared. Download it with all columns.");
         }
         if (statement.path("refunds_before_since").asLong() > 0) {
-            printLine("  Left out by --since: " + text(statement, "refunds_before_since") + " refunds of the file.");
+            printLine("  Excluded by --since: " + text(statement, "refunds_before_since") + " refunds in the file.");
         }
+    }
+
+    /** Replaces the terms in JSON field names with those that the desk uses. */
+    private static String totalHeading(String fields) {
+        return fields.replace("came_back", "returned").replace("in_books", "in_records");
     }
 
     private void printDifferences(JsonNode kind) {
@@ -107,21 +114,21 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                     .put("line", text(difference, "line"))
                     .put("in_file", formatMoney(difference.path("in_file")))
                     .put(
-                            "in_books",
+                            "in_records",
                             formatMoney(books.path("amount"))
-                                    + (difference.path("is_return").asBoolean() ? " back" : ""))
+                                    + (difference.path("is_return").asBoolean() ? " returned" : ""))
                     .put("state", text(books, "state"))
                     .put(
                             "our_refund",
                             books.isObject() && !books.hasNonNull("operation_key")
-                                    ? "made outside"
+                                    ? "external refund"
                                     : text(books, "operation_key"));
         }
         printLine("");
         printLine(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
                 + text(kind, "open") + " open");
         printLine("  " + text(kind, "advice"));
-        TextTables.print(out, rows, "open refund_id line in_file in_books state our_refund");
+        TextTables.print(out, rows, "open refund_id line in_file in_records state our_refund");
         for (JsonNode difference : differences) {
             JsonNode given = difference.path("explanation");
             if (given.isObject()) {
@@ -130,7 +137,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
             }
         }
         if (kind.path("not_listed").asLong() > 0) {
-            printLine("  and " + text(kind, "not_listed") + " more, which are listed once these are cleared");
+            printLine("  and " + text(kind, "not_listed") + " more, which will be listed after you resolve these");
         }
     }
 

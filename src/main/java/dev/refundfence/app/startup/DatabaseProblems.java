@@ -36,13 +36,11 @@ public class DatabaseProblems extends ProblemResponses {
     void databaseUnavailable(RuntimeException failure, HttpServletResponse response) throws IOException {
         LOG.warn("A request failed on the database: {}", failure.getMessage());
         String why = failure instanceof DatabaseFailedException failed && failed.isPoolExhausted()
-                ? "all database connections are in use, and a part of the request may be done"
-                : "nobody knows whether it was stored";
+                ? "all database connections are in use, and the request may be partly processed"
+                : "the database is unavailable, and it is unknown whether the request was saved";
         ProblemWriter.write(
                 response,
                 new ProblemException(
-                        RequestProblem.DATABASE_UNAVAILABLE,
-                        why + "; send the same request again to learn it",
-                        SHORT_RETRY_AFTER));
+                        RequestProblem.DATABASE_UNAVAILABLE, why + "; send the same request again", SHORT_RETRY_AFTER));
     }
 }

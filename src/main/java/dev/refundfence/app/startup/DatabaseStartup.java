@@ -49,12 +49,12 @@ public final class DatabaseStartup {
             Schema.rejectUnsupported(pool);
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
             if (!checks.isUserDeniedDeletingResponses()) {
-                LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
-                        + " create a second user and run the command migrate");
+                LOG.warn("the application's database user can delete rows from the append-only tables;"
+                        + " create a separate user for the application and run the migrate command");
                 Schema.migrate(login, null, List.of());
             } else if (checks.hasExtraGrants()) {
                 LOG.warn(
-                        "the database user has more rights than it needs: revoke all its rights, then run the command migrate");
+                        "the database user has more privileges than it needs: revoke all its privileges, then run the migrate command");
             }
             checks.run().forEach(LOG::warn);
             return pool;
@@ -74,7 +74,7 @@ public final class DatabaseStartup {
     }
 
     /**
-     * Migrates the schema and grants the application user its rights. Only a separate command calls this, never the running server.
+     * Migrates the schema and grants the application user its privileges. Only a separate command calls this, never the running server.
      *
      * @throws StartupException if the database is unreachable for two minutes or a migration fails
      */
@@ -86,12 +86,15 @@ public final class DatabaseStartup {
                 List.of());
     }
 
-    /** Like the method above. {@code hosts} are those of the application user's accounts; if empty, its login shows the host. */
+    /**
+     * Like the method above. {@code hosts} are the hosts of the application user's accounts. If the list is empty, the host is detected by
+     * logging in.
+     */
     public static void migrate(DatabaseLogin owner, DatabaseLogin application, List<String> hosts) {
         String url = owner.url();
         requireUrl(url);
         try {
-            // Only connecting is repeated. A migration that broke off needs a person (docs/how-to/upgrade.md).
+            // Only connecting is retried. An interrupted migration needs an operator (docs/how-to/deploy.md).
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
             Schema.migrate(owner, application.user(), hosts.isEmpty() ? hostsToGrantTo(application) : hosts);
         } catch (RuntimeException e) {
@@ -140,18 +143,18 @@ public final class DatabaseStartup {
     enum DatabaseAdvice {
         APPLICATION(
                 "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD",
-                "Check the schema's name in REFUNDS_DB_URL, and run the command migrate, which grants this user its rights."),
+                "Check the schema name in REFUNDS_DB_URL, and run the migrate command to grant this user its privileges."),
         MIGRATION(
                 "REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD",
-                "Check the schema's name in REFUNDS_DB_URL, and let an administrator run: GRANT ALL ON <schema>.* TO"
+                "Check the schema name in REFUNDS_DB_URL, and ask an administrator to run: GRANT ALL ON <schema>.* TO"
                         + " <migration user> WITH GRANT OPTION.");
 
         private static final String TLS_ADVICE =
-                "Set sslMode in REFUNDS_DB_URL to what the server offers, such as ?sslMode=REQUIRED;"
-                        + " to verify its certificate, Java must trust the issuer.";
+                "Set sslMode in REFUNDS_DB_URL to a mode that the server supports, such as ?sslMode=REQUIRED."
+                        + " To verify the server's certificate, add its issuer to Java's trust store.";
         private static final String LOCK_ADVICE =
-                "Try again when the backup or other lock is over (SHOW PROCESSLIST); if there is none, check that"
-                        + " REFUNDS_DB_URL names MySQL's port.";
+                "A backup or another session may hold a lock (see SHOW PROCESSLIST). Try again when it is released."
+                        + " If there is no lock, check the port in REFUNDS_DB_URL.";
 
         private final String loginVariables;
         private final String missingRightsAdvice;
@@ -185,11 +188,11 @@ public final class DatabaseStartup {
                 return TLS_ADVICE;
             }
             if (message.contains("non-empty schema")) {
-                return "Name a schema of our own in REFUNDS_DB_URL: this one holds other tables.";
+                return "This schema contains other tables. Set REFUNDS_DB_URL to a dedicated schema.";
             }
             if (message.startsWith("Validate failed")) {
-                return "Use the version that made these tables, or a newer one. After a migration that broke off, see"
-                        + " docs/how-to/upgrade.md (a first installation: create the schema anew).";
+                return "Use the version that created these tables, or a newer one. If a migration was interrupted,"
+                        + " see docs/how-to/deploy.md. If the schema has no data yet, recreate it.";
             }
             return switch (cause) {
                 case UnknownHostException unknown -> "Correct the host name in REFUNDS_DB_URL.";
@@ -197,7 +200,7 @@ public final class DatabaseStartup {
                 case SQLException sql when sql.getErrorCode() != 0 -> adviceFor(sql.getErrorCode());
                 case SQLException sql
                 when "08S01".equals(sql.getSQLState()) ->
-                    "It does not answer. Start it, or correct host and port in REFUNDS_DB_URL.";
+                    "The database is not responding. Start it, or correct the host and port in REFUNDS_DB_URL.";
                 default -> null;
             };
         }
@@ -206,23 +209,25 @@ public final class DatabaseStartup {
         private @Nullable String adviceFor(int error) {
             return switch (error) {
                 case 1045, 1698 ->
-                    "Check " + loginVariables + ", and that the user has an account for the host named here.";
+                    "Check " + loginVariables + ", and that the user has an account for the host in this error.";
                 case 1044, 1142, 1143, 1227 -> missingRightsAdvice;
                 case 1133, 1410 ->
-                    "REFUNDS_DB_USER has no account for the host that was tried. Create the user; if it has a fixed"
-                            + " host, set REFUNDS_DB_USER_HOSTS to it, or give the right REFUNDS_DB_PASSWORD to have it found.";
+                    "REFUNDS_DB_USER has no account for the host that was tried. Create the user."
+                            + " If the user is restricted to a host, set REFUNDS_DB_USER_HOSTS to that host,"
+                            + " or set REFUNDS_DB_PASSWORD so that the host can be detected.";
                 case 1130 -> "Create the user for this machine's address: CREATE USER '<user>'@'<address>'.";
-                case 1129 -> "Let an administrator run: mysqladmin flush-hosts.";
+                case 1129 -> "Ask an administrator to run: mysqladmin flush-hosts.";
                 case 1049 ->
-                    "Correct the schema's name in REFUNDS_DB_URL, or create it (docs/how-to/deploy.md, The database).";
-                case 1054, 1146 -> "Run the command migrate of this version.";
-                case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 43.";
+                    "Correct the schema name in REFUNDS_DB_URL, or create the schema (see docs/how-to/deploy.md).";
+                case 1054, 1146 -> "Run this version's migrate command.";
+                case 1040, 1203, 1226 ->
+                    "Raise max_connections or the user's connection limit: each instance uses 43 connections.";
                 case 1205 -> LOCK_ADVICE;
                 case 1015, 1036, 1290, 1792, 1836, 1874 ->
-                    "Name the primary in REFUNDS_DB_URL, or switch read_only and innodb_read_only off.";
+                    "Point REFUNDS_DB_URL at the primary, or turn off read_only and innodb_read_only.";
                 case 1665 -> "Set binlog_format=ROW on the server: STATEMENT cannot log READ COMMITTED transactions.";
                 case 1820, 1862 -> "Give the user a new password (ALTER USER), then update " + loginVariables + ".";
-                case 3118, 4151 -> "Let an administrator run: ALTER USER <user> ACCOUNT UNLOCK.";
+                case 3118, 4151 -> "Ask an administrator to run: ALTER USER <user> ACCOUNT UNLOCK.";
                 case 3159 -> TLS_ADVICE;
                 default -> null;
             };

@@ -26,7 +26,7 @@ class DatabaseWritesHealth implements HealthIndicator {
             "INSERT INTO request_nonces (caller, path, nonce, seen_at) VALUES ('', 'health', ?, UTC_TIMESTAMP(6))",
             "DELETE FROM request_nonces WHERE caller = '' AND path = 'health' AND nonce = ?");
 
-    // No batch has a negative id. All procedures are created together, so one stands for all.
+    // No batch has a negative id. All procedures are created together, so checking one is enough.
     private static final String ERASE_NOTHING = "CALL erase_batches(-1)";
 
     private final DataSource pool;
@@ -65,10 +65,13 @@ class DatabaseWritesHealth implements HealthIndicator {
     /** The numbers are those of MySQL's and MariaDB's error references. */
     private static String adviceFor(SQLException e) {
         return switch (e.getErrorCode()) {
-            case 1044, 1142, 1143 -> "Run the command migrate, which grants this user its rights.";
+            case 1044, 1142, 1143 -> "Run the migrate command to grant this user its privileges.";
             case 1305, 1370, 1449 ->
-                "Personal data cannot be erased. Run the command migrate, and keep its user, who owns the procedures.";
-            default -> "The database takes no writes. Check that it is up, and for a full disk or a backup's lock.";
+                "Personal data cannot be erased. Run the migrate command, and do not drop the migration user,"
+                        + " which owns the erasure procedures.";
+            default ->
+                "The database is not accepting writes. Check that it is running, its disk is not full,"
+                        + " and no backup holds a lock.";
         };
     }
 }

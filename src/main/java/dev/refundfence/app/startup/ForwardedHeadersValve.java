@@ -20,8 +20,8 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.stereotype.Component;
 
 /**
- * Rewrites proxies' headers into the one form that Tomcat's {@code RemoteIpValve} understands. It believes none of them: that valve runs
- * next, and takes them only from a trusted proxy. Thread-safe.
+ * Rewrites proxies' headers into the one form that Tomcat's {@code RemoteIpValve} understands. This class does not decide whether to trust
+ * them: {@code RemoteIpValve} runs next, and accepts them only from a trusted proxy. Thread-safe.
  */
 final class ForwardedHeadersValve extends ValveBase {
 
@@ -50,7 +50,8 @@ final class ForwardedHeadersValve extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
-        // A proxy that writes X-Forwarded-* passes on whatever Forwarded its client has made up.
+        // A proxy that writes X-Forwarded-* passes its client's Forwarded header through unchecked, so that header may
+        // be forged.
         if (request.getHeader(FOR) == null && request.getHeader(PROTO) == null) {
             translateForwarded(request);
         }

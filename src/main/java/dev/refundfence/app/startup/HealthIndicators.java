@@ -50,7 +50,7 @@ final class HealthIndicators {
                     // After a switchover only a new connection reaches the new primary.
                     pool.getHikariPoolMXBean().softEvictConnections();
                     if (isReadOnly()) {
-                        return down("the database is read-only: REFUNDS_DB_URL must lead to the primary")
+                        return down("the database is read-only: REFUNDS_DB_URL must point to the primary")
                                 .build();
                     }
                 }
@@ -70,7 +70,7 @@ final class HealthIndicators {
             try (Connection connection = pool.getConnection()) {
                 connection.setNetworkTimeout(Runnable::run, (int) TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
                 try (Statement statement = connection.createStatement();
-                        // Aurora's readers set only the second.
+                        // Aurora replicas set only innodb_read_only.
                         ResultSet row = statement.executeQuery("SELECT @@read_only, @@innodb_read_only")) {
                     return row.next() && (row.getBoolean(1) || row.getBoolean(2));
                 }

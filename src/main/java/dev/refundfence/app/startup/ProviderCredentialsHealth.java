@@ -29,7 +29,7 @@ class ProviderCredentialsHealth implements HealthIndicator {
                 String reason = controls.get(provider).pauseReason();
                 if (reason != null
                         && (reason.startsWith("credentials_rejected") || reason.startsWith("permission_missing"))) {
-                    rejected.put(provider, reason + ": fix the credentials, then run the command resume " + provider);
+                    rejected.put(provider, reason + ": fix the credentials, then run: refunds resume " + provider);
                 }
             }
         } catch (DatabaseFailedException e) {

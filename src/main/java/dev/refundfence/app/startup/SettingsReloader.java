@@ -16,8 +16,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Applies rotated credentials for the database and Temporal, which platforms replace without asking anybody. A change to any other setting
- * needs a restart, so the health component {@code settings} is down and names its key.
+ * Applies rotated credentials for the database and Temporal, because platforms rotate them automatically. A change to any other setting
+ * needs a restart. Until then, the health component {@code settings} is down and lists the changed keys.
  */
 @Component("settings")
 class SettingsReloader implements HealthIndicator {

@@ -32,21 +32,21 @@ import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.WebhookInbox;
-import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RejectedRequests;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.AuditLog;
-import dev.refundfence.engine.report.FirstAnswers;
+import dev.refundfence.engine.report.AwaitedRefunds;
 import dev.refundfence.engine.report.OutcomeFeed;
 import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
@@ -132,7 +132,10 @@ public class StoreConfiguration {
         return DatabaseStartup.openForRequests(properties.db(), transactions);
     }
 
-    /** Runs before Spring Security, which stores a caller's nonce. By name, so that Tomcat's start does not open the pools. */
+    /**
+     * Runs before Spring Security, which stores a caller's nonce. The filter is referenced by name, so that starting Tomcat does not open
+     * the pools.
+     */
     @Bean
     static DelegatingFilterProxyRegistrationBean requestPoolsFilter() {
         var registration = new DelegatingFilterProxyRegistrationBean("requestPools");
@@ -171,7 +174,7 @@ public class StoreConfiguration {
                 contractByProvider(providers),
                 limits,
                 properties.approval().above(),
-                aloneLimits(properties),
+                singleOperatorLimits(properties),
                 admissions,
                 dispatcher::startWorkflowAtOnce);
     }
@@ -216,11 +219,11 @@ public class StoreConfiguration {
                 .filter(Set.of("reviewer", "approver")::contains)
                 .map(role -> OperatorPermissions.Role.valueOf(role.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.toSet());
-        return new OperatorPermissions(roles, aloneLimits(properties));
+        return new OperatorPermissions(roles, singleOperatorLimits(properties));
     }
 
-    private static AloneLimits aloneLimits(RefundsProperties properties) {
-        return new AloneLimits(
+    private static SingleOperatorLimits singleOperatorLimits(RefundsProperties properties) {
+        return new SingleOperatorLimits(
                 properties.alone().perPayment(), properties.alone().perDay());
     }
 
@@ -241,8 +244,8 @@ public class StoreConfiguration {
     }
 
     @Bean
-    PersonalContent personalContent(Transactions transactions, RefundsProperties properties) {
-        return new PersonalContent(transactions, properties.retention());
+    PersonalDataEraser personalContent(Transactions transactions, RefundsProperties properties) {
+        return new PersonalDataEraser(transactions, properties.retention());
     }
 
     // The name "recovery" belongs to the health indicator.
@@ -256,10 +259,10 @@ public class StoreConfiguration {
         return new RecoveryMonitor(detector, recovery);
     }
 
-    /** On the pool of reading requests, which has a connection to spare even while writes are blocked. */
+    /** Uses the pool for read requests, which has a connection to spare even while writes are blocked. */
     @Bean
-    FirstAnswers firstAnswers(RequestPools pools, DataLossDetector detector, NamespaceGuard guard) {
-        return new FirstAnswers(new Transactions(pools.reads()), () -> findOutage(detector, guard));
+    AwaitedRefunds awaitedRefunds(RequestPools pools, DataLossDetector detector, NamespaceGuard guard) {
+        return new AwaitedRefunds(new Transactions(pools.reads()), () -> findOutage(detector, guard));
     }
 
     @Bean

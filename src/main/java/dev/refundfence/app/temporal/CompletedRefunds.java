@@ -118,7 +118,8 @@ final class CompletedRefunds {
         }
     }
 
-    // Temporal on MySQL may treat ids that differ only in case as one, so the result must name the same key as the id.
+    // Temporal on MySQL may treat ids that differ only in case as one, so the result must contain the same key as the
+    // id.
     private static Optional<WorkflowResult> finalStateOf(RefundKey key, RefundResult result) {
         if (!key.operationKey().value().equals(result.operationKey())) {
             return Optional.empty();

@@ -73,7 +73,7 @@ public class NamespaceGuard {
             isTemporalReachable = true;
         } catch (StatusRuntimeException e) {
             if (isTemporalReachable) {
-                LOG.warn("Temporal is unavailable, and refunds wait until it is back: {}", e.getMessage());
+                LOG.warn("Temporal is unavailable, so refunds are delayed until it is back: {}", e.getMessage());
             }
             isTemporalReachable = false;
         } catch (StartupException taken) {
@@ -84,7 +84,7 @@ public class NamespaceGuard {
     }
 
     /**
-     * Records our database as the namespace's owner, unless it has one.
+     * Records our database as the namespace's owner, unless the namespace already has an owner.
      *
      * @throws StartupException if another database is the owner
      * @throws StatusRuntimeException if a request to Temporal fails
@@ -170,12 +170,12 @@ public class NamespaceGuard {
         return StartupException.serviceUnusable(
                 """
                 Temporal's namespace '%1$s' belongs to another database.
-                    its database: %2$s
-                    this one:     %3$s
+                    owner:         %2$s
+                    this database: %3$s
                 Correct REFUNDS_DB_URL, or give this database its own namespace in TEMPORAL_NAMESPACE.
-                If this database replaces the other permanently, stop the other's instances, and run
+                If this database replaces the other permanently, stop all instances that use the other database, and run
                     temporal workflow delete --namespace %1$s --workflow-id %4$s
-                If the namespace has completed refunds that this database lacks, it then starts in recovery mode \
+                If the namespace has completed refunds that are missing from this database, the application starts in recovery mode \
                 (docs/how-to/restore.md).""".formatted(namespace, text(owner), text(ourDatabase), WORKFLOW_ID), null);
     }
 }

@@ -23,7 +23,7 @@ record StartupChecks(
     /**
      * Waits for as long as Temporal is unavailable. Missing data does not prevent the startup, but turns recovery mode on.
      *
-     * @throws StartupException if another database owns the namespace, Temporal rejects a request, or the database takes no writes
+     * @throws StartupException if another database owns the namespace, Temporal rejects a request, or the database rejects writes
      */
     void run() throws InterruptedException {
         // The namespace comes first: another database's refunds are missing from ours, which does not mean that data
@@ -34,7 +34,7 @@ record StartupChecks(
         } catch (DatabaseFailedException | CommitUnknownException e) {
             throw StartupException.serviceUnusable(
                     "The database cannot be checked for lost data: " + e.getMessage()
-                            + "\nCheck that REFUNDS_DB_URL leads to a primary that accepts writes.",
+                            + "\nCheck that REFUNDS_DB_URL points to a primary that accepts writes.",
                     e);
         }
         RecoveryCause cause = monitor.lastStatus().cause();

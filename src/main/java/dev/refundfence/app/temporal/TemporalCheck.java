@@ -80,11 +80,11 @@ public class TemporalCheck {
     }
 
     /**
-     * Waits for as long as the server is down, slow or overloaded, because services may start in any order. Throws an error that shows a
-     * wrong setting at once.
+     * Waits for as long as the server is down, slow or overloaded, because services may start in any order. Throws immediately if the error
+     * points to a wrong setting.
      *
      * @param maxWait how long to wait for a peer that accepts connections and closes them. That is a proxy with no server behind it, or
-     *     a server that wants other TLS settings
+     *     a server that expects different TLS settings
      */
     void awaitNamespace(Duration maxWait) {
         long started = System.nanoTime();
@@ -100,7 +100,7 @@ public class TemporalCheck {
                 }
                 LOG.warn("waiting for Temporal. {}", explain(e));
                 LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
-                // SIGTERM interrupts the startup. gRPC ignores that for a call that fails at once.
+                // SIGTERM interrupts the startup. gRPC ignores that for a call that fails immediately.
                 if (Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
@@ -124,7 +124,7 @@ public class TemporalCheck {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
     }
 
-    /** Names the namespace, the error of a call to it, and the likely fix. */
+    /** Returns a message with the namespace, the error and the likely fix. */
     public String explain(StatusRuntimeException e) {
         return namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e);
     }
@@ -145,8 +145,8 @@ public class TemporalCheck {
                 "Set TEMPORAL_API_KEY or TEMPORAL_TLS_* to credentials that may write to TEMPORAL_NAMESPACE.";
             default ->
                 isDownOrSlow(e)
-                        ? "It does not answer. Start it, or correct TEMPORAL_ADDRESS."
-                        : "Check that TEMPORAL_ADDRESS is host:port of its gRPC service, and that TEMPORAL_TLS and"
+                        ? "Temporal is not responding. Start it, or correct TEMPORAL_ADDRESS."
+                        : "Check that TEMPORAL_ADDRESS is the host:port of Temporal's gRPC service, and that TEMPORAL_TLS and"
                                 + " TEMPORAL_TLS_* match the server.";
         };
     }
@@ -193,7 +193,7 @@ public class TemporalCheck {
     }
 
     /**
-     * Rejects the start if a search query shows that one of our search attributes is missing. This is the fallback for Temporal Cloud and
+     * Fails startup if a search query shows that one of our search attributes is missing. This is the fallback for Temporal Cloud and
      * the default authorizer, which do not let workers list or add attributes.
      */
     private void requireSearchAttributesByQuery(StatusRuntimeException rejected) {
@@ -210,7 +210,7 @@ public class TemporalCheck {
                 LOG.info("Temporal at {} is embedded, so its search attributes are not checked", address());
             } else {
                 LOG.warn(
-                        "search attributes cannot be checked ({}); no refund runs without {}",
+                        "search attributes cannot be checked ({}); refund workflows require {}",
                         describe(e),
                         requiredAttributes());
             }
@@ -218,14 +218,16 @@ public class TemporalCheck {
         }
         if (!commands.isEmpty()) {
             throw StartupException.serviceUnusable(
-                    namespaceAndAddress() + " lacks search attributes, and we cannot add them: " + describe(rejected)
-                            + "\nCheck TEMPORAL_NAMESPACE. If it is right, let an administrator add them (on Temporal Cloud in the namespace's settings):"
+                    namespaceAndAddress() + " is missing search attributes, and they could not be added: "
+                            + describe(rejected)
+                            + "\nCheck TEMPORAL_NAMESPACE. If it is correct,"
+                            + " ask an administrator to add the attributes (on Temporal Cloud, in the namespace settings):"
                             + commands,
                     rejected);
         }
     }
 
-    /** Whether the namespace has this attribute: Temporal rejects a query that names an unknown one. */
+    /** Whether the namespace has this attribute: Temporal rejects a query that uses an unknown attribute. */
     private boolean isSearchable(SearchAttributeKey<?> key) {
         String value = key.getValueType() == IndexedValueType.INDEXED_VALUE_TYPE_INT ? "-1" : "'none'";
         try {

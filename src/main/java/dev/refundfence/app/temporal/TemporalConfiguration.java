@@ -93,7 +93,8 @@ class TemporalConfiguration {
     }
 
     /**
-     * How many activities and workflow tasks may run at once. It includes the most calls that each provider can have in flight, so that an
+     * How many activities and workflow tasks may run concurrently. It includes the most calls that each provider can have in flight, so
+     * that an
      * unresponsive provider cannot starve the others. A workflow task calls a provider only to read the payment of a new request.
      */
     record WorkerSlots(int count) {}
@@ -142,7 +143,7 @@ class TemporalConfiguration {
         return given > 0 ? given : defaultValue;
     }
 
-    /** How many calls to a provider are open at once at this rate if each lasts until its timeout, plus one second's burst. */
+    /** How many calls to a provider are in flight at this rate if each lasts until its timeout, plus one second's burst. */
     static int maxCallsInFlight(ProviderContract contract, double requestsPerSecond) {
         Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
         return (int) Math.ceil(requestsPerSecond * (longest.toMillis() / 1000.0 + 1));

@@ -76,9 +76,9 @@ public final class TemporalCredentials
             throw setTwice;
         } catch (IOException | RuntimeException e) {
             throw StartupException.wrongConfiguration(List.of(
-                    "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE, TEMPORAL_PROFILE and spring.temporal.connection.* must name what exists"
-                            + " and can be read: " + NestedExceptionUtils.getMostSpecificCause(e)
-                            + ". If the key of TEMPORAL_TLS_CLIENT_KEY_PATH does not begin with BEGIN PRIVATE KEY, convert it:"
+                    "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE, TEMPORAL_PROFILE and spring.temporal.connection.* must refer to"
+                            + " readable files and existing profiles: " + NestedExceptionUtils.getMostSpecificCause(e)
+                            + ". If the key in TEMPORAL_TLS_CLIENT_KEY_PATH does not start with BEGIN PRIVATE KEY, convert it:"
                             + " openssl pkcs8 -topk8 -nocrypt -in old.key -out new.key"));
         }
         logNewWarning();
@@ -108,7 +108,7 @@ public final class TemporalCredentials
         try {
             Loaded fresh = load(settings);
             if (loaded.options().getSslContext() != null && fresh.options().getSslContext() == null) {
-                throw new IllegalStateException("the TLS settings are gone");
+                throw new IllegalStateException("the TLS settings were removed");
             }
             loaded = fresh;
             reloadError = null;

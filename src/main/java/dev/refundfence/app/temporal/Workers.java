@@ -57,13 +57,13 @@ class Workers implements SmartLifecycle {
 
         if (calls.unstoredResultCount() > 0) {
             LOG.warn(
-                    "{} responses could not be stored; they are in the log, and will be looked up",
+                    "{} provider responses could not be stored; they are in the log, and their refunds will be looked up at the provider",
                     calls.unstoredResultCount());
         } else if (factory.isTerminated()) {
             LOG.info("workers have stopped, and no call is in flight");
         } else {
             LOG.warn(
-                    "a step was still running after {} s; if it loses a response, the refund will be looked up",
+                    "a step was still running after {} s; if its response is lost, the refund will be looked up at the provider",
                     STOP_TIMEOUT.toSeconds());
         }
     }
@@ -71,7 +71,8 @@ class Workers implements SmartLifecycle {
     private void awaitDispatcher(long deadline) {
         try {
             if (!dispatcher.awaitEnd(timeLeft(deadline))) {
-                LOG.warn("a workflow start or a lookup of the dispatcher has not ended; its work will be due again");
+                LOG.warn(
+                        "the dispatcher was still starting a workflow or making a lookup at shutdown; that work will be retried");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -31,7 +31,7 @@ public final class TextTables {
         }
     }
 
-    /** Prints a table. {@code fields}: the columns' JSON field names, with blanks between. */
+    /** Prints a table. {@code fields}: the columns' JSON field names, separated by spaces. */
     public static void print(PrintWriter out, JsonNode rows, String fields) {
         List<String> columns = List.of(fields.split(" "));
         List<List<String>> lines = new ArrayList<>();

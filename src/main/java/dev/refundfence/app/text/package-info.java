@@ -1,4 +1,4 @@
-/** Text for and from people: tables for a terminal, and typed amounts. */
+/** Prints tables for a terminal, and parses amounts that users type. */
 @NullMarked
 package dev.refundfence.app.text;
 

@@ -19,7 +19,7 @@ import org.springframework.util.StreamUtils;
 
 /**
  * A temporary copy of an uploaded file, which can be read more than once. Files hold customers' names, so only this process's OS user can
- * read the copy. On Unix it is unlinked at once, and so cannot outlive the process. Not thread-safe.
+ * read the copy. On Unix it is unlinked immediately, and so cannot outlive the process. Not thread-safe.
  */
 public final class UploadedFile implements Closeable {
 
@@ -41,8 +41,8 @@ public final class UploadedFile implements Closeable {
     }
 
     /**
-     * Copies the stream to disk, and returns its SHA-256 in hex. Throws a {@link ProblemException} if the stream breaks
-     * off or exceeds {@code maxBytes}, which must be a multiple of 1 MiB.
+     * Copies the stream to disk, and returns its SHA-256 in hex. Throws a {@link ProblemException} if the stream is interrupted or exceeds
+     * {@code maxBytes}, which must be a multiple of 1 MiB.
      */
     public String receive(InputStream bytes, long maxBytes) throws IOException {
         return fill(
@@ -63,7 +63,7 @@ public final class UploadedFile implements Closeable {
                 if (copy.position() + length > maxBytes) {
                     throw new ProblemException(
                             RequestProblem.BODY_TOO_LARGE,
-                            "the file may have at most " + (maxBytes >> 20) + " MiB; upload it in parts");
+                            "the file is larger than " + (maxBytes >> 20) + " MiB; split it into smaller files");
                 }
                 super.write(chunk, offset, length);
             }
@@ -93,7 +93,7 @@ public final class UploadedFile implements Closeable {
         } catch (IOException broken) {
             throw new ProblemException(
                     RequestProblem.REQUEST_INVALID,
-                    "the file broke off before its end, and nothing was stored; upload it again");
+                    "the upload was interrupted, and nothing was stored; upload the file again");
         }
     }
 }

@@ -22,8 +22,8 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
 
 /**
- * Applies a handler's {@link PreAuthorize} already in the security filters, and denies a handler that has none. Method security alone
- * would let such a handler run, and would check a viewer's role only after it has read and parsed the viewer's body. Thread-safe.
+ * Checks a handler's {@link PreAuthorize} rule early, in the security filters, and denies access to a handler without a rule. Method
+ * security alone would let such a handler run, and would check roles only after parsing the request body. Thread-safe.
  */
 public final class HandlerRules {
 
@@ -39,7 +39,7 @@ public final class HandlerRules {
         rules.setExpressionHandler(expressions);
     }
 
-    /** The handler's rule alone. A request without a handler passes, and gets Spring MVC's 404 or 405, or a static file. */
+    /** Applies only the handler's own rule. A request without a handler is allowed, and gets Spring MVC's 404 or 405, or a static file. */
     public AuthorizationManager<RequestAuthorizationContext> forAnybody() {
         return (sender, context) -> {
             HandlerMethod handler = find(context.getRequest());
@@ -53,7 +53,7 @@ public final class HandlerRules {
     }
 
     /**
-     * Whether the sender is an operator whom the handler's rule admits. Without a handler, only a GET passes. HEAD is rejected, because it
+     * Whether the sender is an operator whom the handler's rule allows. Without a handler, only a GET passes. HEAD is rejected, because it
      * would run a whole download for nothing.
      */
     public boolean allowsOperator(@Nullable Authentication sender, HttpServletRequest request) {
@@ -66,7 +66,7 @@ public final class HandlerRules {
         return handler == null ? request.getMethod().equals("GET") : allows(handler, sender);
     }
 
-    /** Null if Spring MVC answers by itself, as for an unknown path, a wrong method or OPTIONS. */
+    /** The request's handler; null if Spring MVC responds without one, as for an unknown path, a wrong method or OPTIONS. */
     private @Nullable HandlerMethod find(HttpServletRequest request) {
         try {
             HandlerMethod handler = handlers.find(request);
@@ -88,7 +88,7 @@ public final class HandlerRules {
             LOG.warn("{} is denied to everybody, because it has no @PreAuthorize", handler);
             return false;
         }
-        // A rule that names an argument, such as #body, must wait for it. Method security applies that rule.
+        // A rule that refers to an argument, such as #body, cannot be evaluated yet. Method security applies it later.
         if (rule.value().contains("#")) {
             return true;
         }

@@ -10,12 +10,12 @@ import org.springframework.security.web.firewall.RequestRejectedException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Keeps the rejections that Spring Security throws inside Spring MVC from being answered as unexpected exceptions. */
+/** Keeps the rejections that Spring Security throws inside Spring MVC from being handled as unexpected exceptions. */
 @RestControllerAdvice
 @Order(0)
 class SecurityProblems {
 
-    /** The filter chain answers it, in the same way as its own denials. */
+    /** Rethrows, so that the filter chain responds in the same way as for its own denials. */
     @ExceptionHandler
     void denied(AccessDeniedException denied) {
         throw denied;
@@ -27,6 +27,6 @@ class SecurityProblems {
         ProblemWriter.write(
                 response,
                 RequestProblem.REQUEST_INVALID.toProblem(
-                        "a parameter's name or a header has a control character or an unassigned one; remove it"));
+                        "a parameter name or header contains a control character or an unassigned Unicode character; remove it"));
     }
 }

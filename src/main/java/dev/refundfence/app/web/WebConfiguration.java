@@ -41,7 +41,7 @@ public class WebConfiguration {
                 .build();
     }
 
-    /** Sets up a chain whose senders are programs: it has no session or cookie, and answers a denial with a problem. */
+    /** Configures a filter chain for API clients: no sessions or cookies, and a JSON error response when access is denied. */
     public static HttpSecurity forPrograms(HttpSecurity http) {
         return http.csrf(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable)
@@ -52,6 +52,7 @@ public class WebConfiguration {
     }
 
     private static void deny(HttpServletResponse response) throws IOException {
-        ProblemWriter.write(response, RequestProblem.ACCESS_DENIED.toProblem("this request is not open to you"));
+        ProblemWriter.write(
+                response, RequestProblem.ACCESS_DENIED.toProblem("you do not have access to this endpoint"));
     }
 }

@@ -63,7 +63,7 @@ class RelayConfiguration {
 
         @Override
         public void markDead(DueEvent event, String error) {
-            outbox.markDead(new EventOutbox.DeliveryTry(event.id(), event.tries()), error);
+            outbox.markUndeliverable(new EventOutbox.DeliveryTry(event.id(), event.tries()), error);
         }
 
         @Override

@@ -5,7 +5,7 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.inbox.WebhookInbox;
-import dev.refundfence.engine.inbox.WebhookInbox.Reading;
+import dev.refundfence.engine.inbox.WebhookInbox.ParsedWebhook;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Receives providers' webhooks. It verifies the signature on the raw bytes without using the database, stores what the webhook reports, and
- * then responds. A duplicate is acknowledged too, because providers repeat a webhook until one succeeds. Every rejection is logged with its
+ * then responds. A duplicate is acknowledged too, because providers retry a webhook until it is acknowledged. Every rejection is logged with its
  * cause.
  */
 @RestController
@@ -49,16 +49,14 @@ class WebhookController {
     /** One provider's webhook reader, with the provider and account under which its webhooks are stored. */
     private record Endpoint(String type, Origin origin, WebhookReader reader) {
 
-        Reading read(Map<String, List<String>> headers, byte[] body) {
-            return new Reading(origin, reader.read(headers, body));
+        ParsedWebhook read(Map<String, List<String>> headers, byte[] body) {
+            return new ParsedWebhook(origin, reader.read(headers, body));
         }
     }
 
     /** The problem codes that only webhooks get. */
     private enum WebhookProblem implements ProblemCode {
-        /**
-         * The webhook's signature cannot be checked just now. The provider should repeat it later; our log says why.
-         */
+        /** The webhook's signature cannot be verified right now. The provider should retry. Our log shows the cause. */
         SIGNATURE_UNVERIFIABLE;
 
         @Override
@@ -92,8 +90,8 @@ class WebhookController {
     }
 
     /**
-     * Takes a webhook of up to 1 MiB from the provider of that name, and stores what it reports. It is authenticated
-     * in the provider's own way. A provider without {@code webhook-secrets} gets a 404.
+     * Receives a webhook of up to 1 MiB from the provider in the path, and stores its events. The webhook is authenticated with that
+     * provider's scheme. Responds with 404 if the provider has no {@code webhook-secrets}.
      *
      * @return 204, or 200 with the text that the provider expects.
      */
@@ -105,11 +103,12 @@ class WebhookController {
             if (providerNames.contains(provider)) {
                 logRejection(provider, "webhook-secrets is not set");
             }
-            throw new ProblemException(RequestProblem.NOT_FOUND, "no provider of this name sends webhooks here");
+            throw new ProblemException(
+                    RequestProblem.NOT_FOUND, "webhooks are not configured for a provider with this name");
         }
         Map<String, List<String>> headers = headers(request);
         byte[] body;
-        Reading addressed;
+        ParsedWebhook addressed;
         try {
             body = RequestReader.readBytes(request, WebhookReader.MAX_BODY_BYTES);
             addressed = endpoint.read(headers, body);
@@ -134,7 +133,8 @@ class WebhookController {
     }
 
     /** One webhook may serve several accounts, so the other providers of the same type read it too, each with its own secrets. */
-    private List<Reading> readAsOtherAccounts(Endpoint addressed, Map<String, List<String>> headers, byte[] body) {
+    private List<ParsedWebhook> readAsOtherAccounts(
+            Endpoint addressed, Map<String, List<String>> headers, byte[] body) {
         return endpoints.values().stream()
                 .filter(other -> other.type().equals(addressed.type()) && !other.equals(addressed))
                 .map(other -> other.read(headers, body))
@@ -149,7 +149,7 @@ class WebhookController {
 
     private static void logRejection(String provider, String why) {
         LOG.warn(
-                "A webhook for {} was rejected: {} (our settings are under refunds.providers.{})",
+                "A webhook for {} was rejected: {} (check the settings under refunds.providers.{})",
                 provider,
                 why,
                 provider);
@@ -161,7 +161,7 @@ class WebhookController {
             case WebhookMessage.Forged forged ->
                 new ProblemException(RequestProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
             case WebhookMessage.Unverifiable unverifiable ->
-                new ProblemException(WebhookProblem.SIGNATURE_UNVERIFIABLE, "repeat the webhook later");
+                new ProblemException(WebhookProblem.SIGNATURE_UNVERIFIABLE, "retry the webhook later");
             case WebhookMessage.WrongFormat(String why) -> new ProblemException(RequestProblem.BODY_INVALID, why);
         };
     }

@@ -37,7 +37,7 @@ class BatchFileParserTest {
                 "operation_key,payment_id,amount,currency,reason\nk,p,12.50,EUR,\"late, again\"",
                 "operation_key,payment_id,amount,currency,outcome,code,detail\nk,p,12.50,EUR,rejected,x,y\n"
             })
-    void every_way_of_saving_gives_the_same_refund(String text) throws IOException {
+    void all_file_formats_parse_to_same_refund(String text) throws IOException {
         assertThat(requests(text)).singleElement().satisfies(request -> {
             assertThat(request.key().value() + " " + request.paymentId()).isEqualTo("k p");
             assertThat(new Money(request.amountMinor(), request.currency())).isEqualTo(new Money(1250, "EUR"));
@@ -45,7 +45,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void utf_16_is_read_and_another_encoding_is_rejected() throws IOException {
+    void accepts_utf16_and_rejects_unsupported_encodings() throws IOException {
         String text = "operation_key,payment_id,amount,currency,reason\nk,p,1,TWD,ok\nl,p,\"1,500\",TWD,取消\n";
 
         var line =
@@ -56,7 +56,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void a_provider_field_is_a_flag_or_a_text_and_an_empty_cell_leaves_it_out() throws IOException {
+    void parses_provider_fields_and_omits_empty_cells() throws IOException {
         List<BatchLine.Request> lines = requests("""
                 operation_key,payment_id,amount,currency,provider_fields.reverse_transfer,provider_fields.store
                 a,p,1,EUR,FALSE,
@@ -69,7 +69,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void line_may_carry_its_payment_and_ask_for_all_that_is_left() throws IOException {
+    void line_can_include_payment_and_request_full_balance() throws IOException {
         List<BatchLine.Request> lines = requests("""
                 operation_key,payment_id,provider,provider_payment_id,captured,amount,currency,metadata.order
                 a,ticket-1,stripe,pi_1,120,ALL,EUR,4711
@@ -99,7 +99,7 @@ class BatchFileParserTest {
             k;p;;;-5;EUR             | amount_unreadable
             k;p;;;15,50;TWD          | amount_unreadable
             """)
-    void wrong_value_rejects_only_its_line(String line, String code) throws IOException {
+    void invalid_value_rejects_only_its_line(String line, String code) throws IOException {
         List<BatchLine> lines = read(utf8(
                 "operation_key;payment_id;provider;provider_payment_id;amount;currency\n" + line + "\nl;p;;;5;EUR\n"));
 
@@ -121,7 +121,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void damage_rejects_the_file_and_names_the_line() {
+    void malformed_file_is_rejected_with_line_number() {
         String good = HEADER + "k,p,5,EUR\n\n";
 
         assertThat(rejection(good + "l,p,5")).startsWith("line_malformed line 4");
@@ -135,19 +135,19 @@ class BatchFileParserTest {
     }
 
     @Test
-    void wrong_header_says_what_to_change() {
+    void invalid_header_error_explains_fix() {
         assertThat(rejection("operation_key,payment_id,amount,amount_minor,currency\nk,p,5,5,EUR\n"))
                 .startsWith("header_invalid line 1: unknown columns: amount.");
         assertThat(rejection("operation_key,payment,amount,currency\nk,p,5,EUR\n"))
                 .contains("missing columns: payment_id");
         assertThat(rejection("payment_id,provider,provider_payment_id,captured_minor,currency\np,stripe,pi_1,5,EUR\n"))
                 .startsWith("mapping_invalid")
-                .contains("no column operation_key", "provider_payment_id_column=id");
+                .contains("no operation_key column", "provider_payment_id_column=id");
     }
 
     @Test
     @Tag("slow")
-    void line_after_the_millionth_rejects_the_file() throws IOException {
+    void rejects_file_over_one_million_lines() throws IOException {
         byte[] bytes = utf8(HEADER + "k,p,all,\n".repeat(BatchUploads.MAX_LINES + 1));
         try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {
             BatchFileParser file = new BatchFileParser(csv, SHOP, null);

@@ -27,7 +27,7 @@ class BatchLinesIT {
     private static final int TRIAL_LINES = 10;
 
     @Test
-    void lines_withdrawn_during_a_pause_are_never_paid() {
+    void lines_cancelled_during_pause_are_never_refunded() {
         List<Purchase> purchases = captureUnregistered("stripe", 14);
         Purchase submitted = purchases.get(9);
         Purchase waiting = purchases.get(10);
@@ -56,7 +56,7 @@ class BatchLinesIT {
     }
 
     @Test
-    void check_again_after_a_cancel_skips_withdrawn_lines() {
+    void rechecking_cancelled_batch_skips_individually_cancelled_lines() {
         List<Purchase> purchases = captureUnregistered("stripe", 12);
         ShopBatch batch = upload(purchases, TICKET, "100", "20");
         whileTrialIsUnsent(batch, () -> {
@@ -78,7 +78,7 @@ class BatchLinesIT {
     }
 
     @Test
-    void corrected_file_outranks_a_handled_mark() {
+    void corrected_file_refunds_lines_already_marked_as_handled() {
         Purchase rejected = Purchase.at("stripe");
         requestAndReject(rejected);
         List<Purchase> others = captureUnregistered("stripe", 79);

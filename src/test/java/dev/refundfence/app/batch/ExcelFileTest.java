@@ -32,10 +32,10 @@ class ExcelFileTest {
             "occasion=x&provider=stripe&provider_payment_id_column=id&amount_column=Amount&currency=EUR";
     private static final String HEADER = row(1, "id", "Amount", "Name");
     private static final String GOOD = row(2, "ch_1", number("45"));
-    private static final String TOO_LARGE = "the workbook unpacks to more than we read";
+    private static final String TOO_LARGE = "the workbook is too large when uncompressed";
 
     @Test
-    void lines_keep_the_numbers_that_the_spreadsheet_shows() throws IOException {
+    void line_numbers_match_spreadsheet_row_numbers() throws IOException {
         byte[] file = new Workbook(
                         HEADER,
                         row(2, "<c t=\"s\"><v>0</v></c>", "<c s=\"2\"><v>12.5</v></c>", "Ann \"A\", and\nBob"),
@@ -58,33 +58,32 @@ class ExcelFileTest {
             1                    | 45.005             | amount_unreadable
             1                    | 1E+999999999       | amount_unreadable
             """)
-    void a_number_counts_with_the_fifteen_digits_that_a_spreadsheet_keeps(String id, String amount, String line)
-            throws IOException {
+    void numbers_are_read_with_fifteen_significant_digits(String id, String amount, String line) throws IOException {
         byte[] file = new Workbook(HEADER, row(2, number(id), number(amount))).bytes();
 
         assertThat(Exports.describe(file, MAPPING)).containsExactly(line);
     }
 
     @Test
-    void an_amount_that_became_a_date_is_not_paid_as_its_number_of_days() throws IOException {
+    void date_in_amount_cell_is_not_treated_as_amount() throws IOException {
         byte[] file = new Workbook(HEADER, row(2, "ch_1", "<c s=\"1\"><v>46154</v></c>")).bytes();
 
         assertThat(Exports.describe(file, MAPPING)).containsExactly("amount_unreadable");
     }
 
     @Test
-    void a_formula_a_hidden_row_and_a_second_sheet_are_rejected() throws IOException {
+    void rejects_formulas_hidden_rows_and_extra_sheets() throws IOException {
         assertThat(rejection(new Workbook(HEADER, GOOD, row(3, "ch_2", "<c r=\"B3\"><f>B2*2</f><v>90</v></c>"))))
                 .startsWith("workbook_unsupported line 3: cell B3 is a formula");
         assertThat(rejection(new Workbook(HEADER, GOOD.replace("<row", "<row hidden=\"1\""))))
                 .startsWith("workbook_unsupported line 2: the row is hidden");
         assertThat(rejection(new Workbook(HEADER, GOOD).with(Workbook.SECOND_SHEET, Workbook.sheet(HEADER))))
                 .startsWith("workbook_unsupported line 1: a second sheet");
-        assertThat(rejection(new Workbook(row(1, "Orders of May"), GOOD))).contains("line 2", "delete a title");
+        assertThat(rejection(new Workbook(row(1, "Orders of May"), GOOD))).contains("line 2", "delete any title");
     }
 
     @Test
-    void a_file_of_another_kind_or_a_damaged_one_says_how_to_save_it() throws IOException {
+    void unsupported_or_corrupt_file_error_explains_fix() throws IOException {
         byte[] good = new Workbook(HEADER, GOOD).bytes();
         // The checksum follows 16 bytes after the start of a part's entry in the directory.
         byte[] wrongChecksum = good.clone();
@@ -100,7 +99,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void an_entity_is_never_resolved() throws IOException {
+    void xml_entities_are_never_resolved() throws IOException {
         String sheet = "<!DOCTYPE worksheet [<!ENTITY secret SYSTEM \"file:///etc/passwd\">]>"
                 + Workbook.sheet(HEADER, row(2, "ch_1", number("45"), "&secret;"));
 
@@ -108,7 +107,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void a_small_file_that_would_fill_the_memory_is_rejected() throws IOException {
+    void rejects_small_file_that_would_exhaust_memory() throws IOException {
         var manyParts = new Workbook(HEADER, GOOD);
         for (int i = 0; i < 1_000; i++) {
             manyParts.with("part" + i, "");
@@ -124,7 +123,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void many_or_repeated_sheets_are_rejected_before_any_is_read() throws IOException {
+    void rejects_excess_or_duplicate_sheets_before_reading() throws IOException {
         String many = IntStream.range(0, 101)
                 .mapToObj("<sheet r:id=\"s%d\"/>"::formatted)
                 .collect(joining());
@@ -138,7 +137,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void a_workbook_does_not_wait_for_ever_while_another_is_read() throws IOException {
+    void waiting_for_another_workbook_times_out() throws IOException {
         try (var upload = new UploadedFile()) {
             upload.receive(new ByteArrayInputStream(new Workbook(HEADER, GOOD).bytes()), 1 << 20);
             List<Throwable> meanwhile = new ArrayList<>();
@@ -157,7 +156,7 @@ class ExcelFileTest {
 
     @Test
     @Tag("slow")
-    void shared_texts_have_a_limit_in_bytes() throws IOException {
+    void shared_strings_have_size_limit() throws IOException {
         assertThat(rejection(withTexts(("<si><t>" + "a".repeat(100_000) + "</t></si>").repeat(520))))
                 .contains(TOO_LARGE);
     }

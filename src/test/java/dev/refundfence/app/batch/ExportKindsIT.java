@@ -35,7 +35,7 @@ class ExportKindsIT {
     private final Shop shop = Shop.at(STACK, SHOP.caller());
 
     @Test
-    void second_tickets_are_paid_and_a_refunded_customer_is_not() {
+    void refunds_each_ticket_but_skips_already_refunded_customer() {
         var file = new StringBuilder("Payment,Ticket\n");
         List<String> orders =
                 IntStream.range(0, 5).mapToObj(i -> "pi_two_tickets_" + i).toList();
@@ -96,7 +96,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void adyen_report_refunds_only_what_is_owed() throws InterruptedException {
+    void adyen_report_refunds_only_amounts_owed() throws InterruptedException {
         FakeProvider adyen = SharedStack.OTHERS.get("adyen");
         List<String> ids = IntStream.range(0, 4)
                 .mapToObj(i -> adyen.paymentId(4_900_001 + i))
@@ -135,7 +135,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void paypal_download_refunds_only_sales() {
+    void paypal_export_refunds_only_sales() {
         FakeProvider paypal = SharedStack.OTHERS.get("paypal");
         List<String> ids = IntStream.range(0, 4)
                 .mapToObj(i -> paypal.paymentId(5_500_001 + i))
@@ -160,7 +160,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void more_than_shown_needs_confirmation_in_the_result_file_too() throws IOException, InterruptedException {
+    void reuploaded_result_file_still_warns_of_larger_amount() throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
         ShopBatch export = ShopBatch.upload(
                 "occasion=no-show&provider=stripe&provider_payment_id_column=Payment&amount=all",

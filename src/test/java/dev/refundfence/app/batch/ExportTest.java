@@ -38,7 +38,7 @@ class ExportTest {
             """;
 
     @Test
-    void attempts_that_have_not_paid_are_left_out_unless_the_uploader_says_otherwise() throws IOException {
+    void unsuccessful_payments_are_skipped_by_default() throws IOException {
         assertThat(read(ATTEMPTS, ALL))
                 .containsExactly("Status: failed", "ch_1b all", "Status: requires payment method", "ch_3 all");
         assertThat(read(ATTEMPTS, ALL + "&statuses=PAID,failed"))
@@ -49,7 +49,7 @@ class ExportTest {
     }
 
     @Test
-    void the_occasion_is_no_metadata_that_a_repeat_would_have_to_spell_alike() throws IOException {
+    void batch_occasion_is_not_stored_as_refund_metadata() throws IOException {
         var line = (BatchLine.Parsed)
                 Exports.parse("id\nch_1\n".getBytes(UTF_8), ALL).getFirst();
 
@@ -57,13 +57,13 @@ class ExportTest {
     }
 
     @Test
-    void money_that_has_gone_back_is_not_refunded_again_by_default() throws IOException {
+    void already_refunded_payments_are_skipped_by_default() throws IOException {
         assertThat(read("id,Status\nch_1,Refunded\nch_2,charged_back\nch_3,Reversed\nch_4,partially_refunded\n", ALL))
                 .containsExactly("Status: refunded", "Status: charged back", "Status: reversed", "ch_4 all");
     }
 
     @Test
-    void a_further_ticket_without_a_status_is_rejected_and_not_left_out() throws IOException {
+    void extra_ticket_row_without_status_is_rejected() throws IOException {
         String order = "id,Ticket,Price,Total,Status\nch_1,1,20,40,paid\nch_1,2,20,,\n";
         String tickets = STRIPE + "&currency=EUR&amount=20&item_column=Ticket";
 
@@ -77,7 +77,7 @@ class ExportTest {
     }
 
     @Test
-    void a_column_that_is_not_read_is_not_stored_and_rejects_nothing() throws IOException {
+    void unmapped_columns_are_ignored() throws IOException {
         byte[] file = ("id,Name,Note,Status\nch_1,Zo\u00eb," + "x".repeat(9_000) + ",Failed\n").getBytes(ISO_8859_1);
 
         assertThat(Exports.parse(file, ALL).getFirst().cells())
@@ -88,7 +88,7 @@ class ExportTest {
     }
 
     @Test
-    void a_row_with_its_own_amount_is_never_skipped_as_a_duplicate() throws IOException {
+    void row_with_own_amount_is_never_skipped_as_duplicate() throws IOException {
         byte[] file = "id,Amount,Currency\nch_1,45.00,eur\n".getBytes(UTF_8);
         String result = "operation_key,payment_id,amount,currency,code\nk,p,45.00,EUR,key_repeated\nl,p,45.00,EUR,\n";
 
@@ -103,7 +103,7 @@ class ExportTest {
     }
 
     @Test
-    void a_second_export_has_the_same_keys_whatever_its_order_columns_amounts_and_encoding() throws IOException {
+    void operation_keys_do_not_depend_on_export_layout() throws IOException {
         List<String> first = keys("id,Amount,Currency\nch_1,45.00,eur\nch_2,45.00,eur\n".getBytes(UTF_8), FROM_COLUMN);
         List<String> second = keys(
                 "Name, first;ID\r\nEve;ch_3\r\nBob;ch_2\r\nAnn;ch_1\r\n".getBytes(UTF_16),
@@ -113,7 +113,7 @@ class ExportTest {
     }
 
     @Test
-    void rows_of_one_payment_are_one_refund_unless_a_column_tells_them_apart() throws IOException {
+    void rows_of_same_payment_merge_unless_column_distinguishes_them() throws IOException {
         byte[] tickets = "id,Ticket\nch_1,ann@example.com\nch_1,bob@example.com\n".getBytes(UTF_8);
         String each = STRIPE + "&amount=20.00&currency=EUR";
 
@@ -140,15 +140,14 @@ class ExportTest {
             4.5E+1   | eur | amount_unreadable
             45.00    |     | currency_invalid
             """)
-    void an_amount_is_taken_only_if_it_can_mean_one_thing(String amount, String currency, String line)
-            throws IOException {
+    void ambiguous_amount_is_rejected(String amount, String currency, String line) throws IOException {
         String file = "id;Amount;Currency\nch_1;" + amount + ";" + (currency == null ? "" : currency) + "\n";
 
         assertThat(read(file, FROM_COLUMN)).containsExactly(line);
     }
 
     @Test
-    void one_amount_for_all_is_not_paid_in_another_currency() throws IOException {
+    void fixed_amount_is_not_refunded_in_different_currency() throws IOException {
         assertThat(read(
                         "id,Currency\nch_1,eur\nch_2,gbp\n",
                         STRIPE + "&amount=20&currency=eur&currency_column=Currency"))
@@ -156,7 +155,7 @@ class ExportTest {
     }
 
     @Test
-    void ids_that_a_spreadsheet_has_rounded_are_rejected() throws IOException {
+    void rejects_ids_rounded_by_spreadsheet() throws IOException {
         String rounded =
                 "Psp Reference,Amount\n8515461234567890,5\n8515461234567910,5\n8515461234568120,5\n8515461234569990,5\n";
 
@@ -166,7 +165,7 @@ class ExportTest {
     }
 
     @Test
-    void repeated_and_empty_names_are_told_apart_by_position() throws IOException {
+    void duplicate_and_empty_headers_are_identified_by_position() throws IOException {
         String file = ",id,Amount,amount,Currency\nAnn,ch_1,45.00,5.00,eur\n";
 
         assertThatThrownBy(() -> read(file, FROM_COLUMN))
@@ -176,7 +175,7 @@ class ExportTest {
     }
 
     @Test
-    void an_end_that_may_be_cut_off_is_rejected_if_it_decides_what_is_paid() throws IOException {
+    void rejects_possibly_truncated_last_value_that_affects_refund() throws IOException {
         assertThatThrownBy(() -> read("id,Status\nch_1,Paid\nch_2,Fai", ALL))
                 .hasMessageStartingWith("line 3: the file ends");
         assertThat(read("id,Name\nch_1,An", ALL)).containsExactly("ch_1 all");
@@ -184,28 +183,28 @@ class ExportTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            id,Amount          | &occasion=--                     | name the occasion
+            id,Amount          | &occasion=--                     | (occasion)
             id,Amount          | &provider=nobody                 | must be one of [adyen, mollie,
             id,Amount          | &provider=adyen                  | (captured_column)
-            id,Amount          | &provider=                       | name the provider
+            id,Amount          | &provider=                       | specify the provider
             id,Amount          | &amount=                         | either one amount
             id,Amount          | &amount_column=Amount            | either one amount
-            id,Amount          | &amount=20                       | which currency
-            id,Amount          | &amount=1,000&currency=EUR       | without a separator
+            id,Amount          | &amount=20                       | specify the currency of the amount
+            id,Amount          | &amount=1,000&currency=EUR       | without a thousands separator
             id,Amount          | &amount=&amount_column=Amount    | (currency_column)
             id,Amount          | &item_column=Amount              | only once
             id,Amount          | &statuses=Paid                   | (status_column)
-            id,operation_key   | &reason=x                        | has the column operation_key
+            id,operation_key   | &reason=x                        | has an operation_key column
             ch_3MtwBwLkd,45.00 | &provider_payment_id_column=ch_3MtwBwLkd | the first row looks like a payment
             """)
-    void a_mapping_that_is_incomplete_or_does_not_fit_says_what_to_change(String header, String change, String fix) {
+    void invalid_column_mapping_error_explains_fix(String header, String change, String fix) {
         assertThatThrownBy(() -> read(header + "\nch_1,5\n", ALL + change))
                 .hasMessageContaining(fix)
                 .hasFieldOrPropertyWithValue("code", BatchProblem.MAPPING_INVALID);
     }
 
     @Test
-    void the_summary_recognises_the_usual_exports() throws IOException {
+    void summary_recognizes_common_export_formats() throws IOException {
         assertThat(summary(ATTEMPTS).guess()).isEqualTo(new Guess("stripe", "id", "Amount", "Currency", "EUR", ""));
         assertThat(summary(ATTEMPTS).statuses())
                 .extracting(Status::asWritten, Status::isLeftOutByDefault)
@@ -232,7 +231,7 @@ class ExportTest {
     }
 
     @Test
-    void name_is_an_order_number_only_at_shopify() throws IOException {
+    void name_column_is_order_number_only_for_shopify() throws IOException {
         byte[] shopify = "id,Name,Financial Status,Lineitem name\nch_1,#1001,paid,Mug\n".getBytes(UTF_8);
 
         assertThat(Exports.firstLine(shopify, ALL)).containsEntry("order_number", "#1001");
@@ -241,7 +240,7 @@ class ExportTest {
     }
 
     @Test
-    void customer_is_kept_only_if_chosen() throws IOException {
+    void customer_is_stored_only_if_selected() throws IOException {
         byte[] file = "id,Customer\nch_1,ann@example.com\n".getBytes(UTF_8);
 
         assertThat(Exports.firstLine(file, ALL)).doesNotContainValue("ann@example.com");
@@ -257,14 +256,14 @@ class ExportTest {
             id;Amount;Currency | ch_1;n/a;eur      |
             id;Seats           | ch_1;2            |
             """)
-    void all_is_compared_with_the_shown_amount(String header, String row, Long shownMinor) throws IOException {
+    void full_refund_records_amount_shown_in_export(String header, String row, Long shownMinor) throws IOException {
         assertThat(Exports.parse((header + "\n" + row + "\n").getBytes(UTF_8), ALL))
                 .extracting("request.export")
                 .containsExactly(new ExportFacts(false, shownMinor, false));
     }
 
     @Test
-    void result_file_keeps_the_facts_for_warnings() throws IOException {
+    void result_file_keeps_data_needed_for_warnings() throws IOException {
         byte[] file =
                 "id,Ticket,Amount,Currency,Status\nch_1,1,45.00,eur,Paid\nch_1,2,45.00,eur,Refunded\n".getBytes(UTF_8);
         String tickets = STRIPE + "&amount=20&currency=EUR&item_column=Ticket&customer_column=Ticket";

@@ -47,7 +47,7 @@ class GatewayOutageIT {
     private BatchScene scene;
 
     @Test
-    void nobody_is_needed_at_stripe_and_at_mollie_only_for_the_calls_in_flight_and_the_probes() throws Exception {
+    void outage_needs_review_only_for_unconfirmed_mollie_calls() throws Exception {
         try (FakeProvider stripeFake = new FakeStripe();
                 FakeProvider mollieFake = new FakeMollie();
                 BatchScene started = new BatchScene(

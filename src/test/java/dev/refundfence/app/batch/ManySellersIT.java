@@ -34,7 +34,7 @@ class ManySellersIT {
     private Path folder;
 
     @Test
-    void nobody_is_paid_twice_and_no_other_seller_waits() throws IOException {
+    void batch_neither_refunds_twice_nor_delays_other_sellers() throws IOException {
         try (var stripe = new FakeStripe();
                 var scene = new BatchScene(
                         folder,

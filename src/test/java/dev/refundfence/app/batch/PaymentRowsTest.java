@@ -39,7 +39,7 @@ class PaymentRowsTest {
             Received Settled Refunded                 | P1 20.00 EUR, refunded in file
             Settled Chargeback ChargebackReversed     | P1 20.00 EUR, refunded in file
             """)
-    void adyen_steps_become_one_line(String steps, String line) throws IOException {
+    void adyen_rows_of_one_payment_become_one_line(String steps, String line) throws IOException {
         List<String> rows = List.of(steps.split(" ")).stream()
                 .map(step -> "P1," + step + ",EUR,45.00\n")
                 .toList();
@@ -72,7 +72,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void several_captures_give_no_amount() throws IOException {
+    void payment_with_several_captures_has_no_amount() throws IOException {
         List<String> rows = List.of("P1,Settled,EUR,30.00\n", "P1,Settled,EUR,15.00\n");
 
         assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=all")).containsExactly("several_captures");
@@ -80,20 +80,20 @@ class PaymentRowsTest {
     }
 
     @Test
-    void refund_warns_without_a_status_column() throws IOException {
+    void refund_row_causes_warning_without_status_column() throws IOException {
         assertThat(read(ADYEN_HEADER, List.of("P1,Refunded,EUR,45.00\n"), ADYEN + "&amount=20&status_column="))
                 .containsExactly("P1 20.00 EUR, refunded in file");
     }
 
     @Test
-    void damaged_ids_are_not_merged() throws IOException {
+    void rows_with_corrupt_ids_are_not_merged() throws IOException {
         List<String> rows = List.of("8.51546E+15,Settled,EUR,45.00\n", "8.51546E+15,Settled,EUR,45.00\n");
 
         assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly("id_corrupted", "id_corrupted");
     }
 
     @Test
-    void damaged_step_rejects_the_file() {
+    void malformed_payment_row_rejects_file() {
         List<String> rows = List.of("P1,Settled,EUR,45.00\n", "P1,Refun");
 
         assertThatThrownBy(() -> read(ADYEN_HEADER, rows, ADYEN + "&amount=20"))
@@ -113,7 +113,7 @@ class PaymentRowsTest {
             General Currency Conversion,Completed,USD,5.00,T1,,Credit | Type: General Currency Conversion
             Bank Deposit to PP Account,Completed,USD,5.00,T1,,Credit  | Type: Bank Deposit
             """)
-    void paypal_refunds_only_sales(String row, String line) throws IOException {
+    void only_paypal_sales_are_refunded(String row, String line) throws IOException {
         assertThat(read(PAYPAL_HEADER, List.of(row + "\n"), PAYPAL))
                 .singleElement()
                 .asString()
@@ -121,7 +121,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void paypal_refund_marks_its_sale() throws IOException {
+    void paypal_refund_row_marks_sale_as_refunded() throws IOException {
         List<String> rows = List.of(
                 "Payment Refund,Completed,USD,-20.00,R1,T1,Debit\n",
                 "Website Payment,Completed,USD,60.00,T1,,Credit\n",
@@ -134,7 +134,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void mollie_refund_marks_its_payment() throws IOException {
+    void mollie_refund_row_marks_payment_as_refunded() throws IOException {
         List<String> rows = List.of("tr_1,45.00,paid,Ann,45.00\n", "tr_1,-20.00,paid,Ann,-20.00\n");
 
         assertThat(read(
@@ -145,7 +145,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void unrecognized_export_is_judged_by_common_statuses() throws IOException {
+    void unrecognized_export_uses_common_status_values() throws IOException {
         List<String> rows = List.of("pi_1,Refunded\n", "pi_2,Failed\n", "pi_1,Paid\n", "pi_2,Paid\n");
 
         assertThat(read("id,Status\n", rows, "occasion=x&provider=stripe&provider_payment_id_column=id&amount=all"))
@@ -154,7 +154,7 @@ class PaymentRowsTest {
 
     @Test
     @Tag("slow")
-    void large_shuffled_report() throws IOException {
+    void large_shuffled_report_is_grouped_by_payment() throws IOException {
         List<String> rows = new ArrayList<>();
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 50_000; i++) {

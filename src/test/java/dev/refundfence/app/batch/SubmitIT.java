@@ -55,7 +55,7 @@ class SubmitIT {
     }
 
     @Test
-    void command_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
+    void rerun_after_killed_command_refunds_each_line_once() throws Exception {
         NightlyFile batch = new NightlyFile(Integer.getInteger("submit.lines", 1_000));
         int accepted = batch.lines() - batch.rejected();
         IntStream.range(0, batch.payments())
@@ -83,7 +83,7 @@ class SubmitIT {
     }
 
     @Test
-    void huge_file_is_checked_and_takes_only_the_keys_that_are_about_to_be_sent() throws Exception {
+    void huge_file_reserves_keys_only_shortly_before_sending() throws Exception {
         // Without Temporal nothing is sent, and no worker competes for the machine.
         stack.temporal().close();
         NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 10_000));

@@ -42,7 +42,7 @@ class UploadedFilesIT {
     private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
 
     @Test
-    void caller_sees_the_preview_pays_and_corrects_the_result_file() throws IOException {
+    void caller_previews_starts_and_corrects_batch() throws IOException {
         Path file = file(
                 line("upload_1", "all", "=1+1"), line("upload_2", "12,50", "late,=2+2"), line("upload_3", "1.500", ""));
 
@@ -76,7 +76,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void script_does_not_pay_a_second_export_with_new_keys_unless_it_says_so() throws IOException {
+    void second_export_with_new_keys_needs_confirmation() throws IOException {
         Path file = file(line("exported", "5", ""));
         assertThat(refunds("submit", "--yes", file)).endsWith("exit 0");
         Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
@@ -121,7 +121,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void withdrawn_line_is_not_reported_as_unpaid() throws IOException {
+    void cancelled_line_is_not_reported_as_unpaid() throws IOException {
         Path file = file(line("kept", "5", ""), line("voucher", "5", ""));
         refunds("submit", file);
 
@@ -135,7 +135,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void refund_between_preview_and_start_sends_the_line_to_review() throws IOException {
+    void refund_made_after_preview_sends_line_to_review() throws IOException {
         SharedStack.STRIPE.capture("pi_overtaken", 10_000, "eur");
         Path file = file("overtaken;stripe;pi_overtaken;100;30;;EUR\r\n");
         String path = "/v1/batches/" + id(refunds("submit", file));
@@ -154,7 +154,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void check_again_after_the_end_keeps_the_earlier_result_and_its_own_waiting_preview() throws IOException {
+    void recheck_keeps_earlier_result_and_reuses_preview() throws IOException {
         Path file =
                 file(line("again_1", "5", ""), line("again_2", "1.500", ""), "again_3;stripe;pi_again_3;;5;;EUR\r\n");
         String first = refunds("submit", "--yes", file);
@@ -166,13 +166,14 @@ class UploadedFilesIT {
         String preview = refunds("submit", "--check-again", file);
         String started = refunds("submit", "--check-again", "--yes", file);
 
-        assertThat(preview).contains("batch " + id(started) + " has the unpaid lines");
-        assertThat(started).contains("batch " + id(started) + " has the unpaid lines", "finished: 1 paid, 1 rejected");
+        assertThat(preview).contains("batch " + id(started) + " contains the unpaid lines");
+        assertThat(started)
+                .contains("batch " + id(started) + " contains the unpaid lines", "finished: 1 paid, 1 rejected");
         assertThat(result).hasContent(saved);
     }
 
     @Test
-    void tickets_of_one_payment_are_not_skipped_in_silence() throws IOException {
+    void preview_reports_repeated_rows_of_same_payment() throws IOException {
         SharedStack.STRIPE.capture("pi_tickets", 9_000, "eur");
         Path export = Files.writeString(folder.resolve("tickets.csv"), "id,Price\npi_tickets,45\npi_tickets,45\n");
         Function<String, String> preview = amount -> refunds(
@@ -189,7 +190,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void exports_of_the_same_payments_pay_once_in_any_order_format_and_form_of_id() throws IOException {
+    void different_exports_of_same_payments_refund_once() throws IOException {
         List.of("pi_export_1", "pi_export_2").forEach(payment -> SharedStack.STRIPE.capture(payment, 8_000, "eur"));
         String declined = SharedStack.STRIPE.addFailedCharge("pi_export_1");
         Path export = Files.writeString(folder.resolve("export.csv"), """
@@ -209,7 +210,7 @@ class UploadedFilesIT {
                 "--map=occasion=Late show",
                 export);
         assertThat(paid)
-                .contains("40.00 EUR in 2 refunds", "for their status: 1; every other line is paid")
+                .contains("40.00 EUR in 2 refunds", "by their status: 1; every other line is paid")
                 .endsWith("exit 0");
         assertThat(refunds("submit", "--yes", folder.resolve("export.batch-" + id(paid) + ".result.csv")))
                 .contains("2 known, 1 left_out", "every other line is paid");
@@ -247,7 +248,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void large_refund_waits_for_approval_at_the_desk() throws IOException {
+    void large_refund_waits_for_desk_approval() throws IOException {
         // The shared stack needs an approval above 50.00 CHF.
         SharedStack.STRIPE.capture("pi_needs_approval", 6_000, "chf");
         Path file = file("needs_approval;stripe;pi_needs_approval;60;60;;CHF\r\n");
@@ -268,7 +269,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void caller_pauses_resumes_and_cancels() throws IOException {
+    void caller_pauses_resumes_and_cancels_batch() throws IOException {
         Path file = file(line("by_api", "5", ""));
         String path = "/v1/batches/" + id(refunds("submit", file));
 

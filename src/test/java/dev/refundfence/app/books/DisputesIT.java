@@ -30,7 +30,7 @@ class DisputesIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void nothing_is_refunded_on_top_of_a_chargeback_whatever_the_shop_says_afterwards() {
+    void shop_cannot_refund_on_top_of_chargeback() {
         takes("fraud");
         long orphans = SHOP.observationsOfNoRefund();
 
@@ -47,7 +47,7 @@ class DisputesIT {
     }
 
     @Test
-    void lost_dispute_of_the_same_amount_sends_a_held_refund_to_review() {
+    void lost_dispute_of_same_amount_sends_refund_to_review() {
         takes("same");
         tell("created", "same", "needs_response", 3_000);
         assertThat(refund("same", "same").text("pending_reason")).startsWith("held: the payment is disputed");
@@ -63,7 +63,7 @@ class DisputesIT {
     }
 
     @Test
-    void shop_reports_a_loss_once_and_does_not_take_the_place_of_stripes_report() {
+    void shop_reported_dispute_loss_counts_once_alongside_stripes() {
         takes("told");
         String path = "/v1/payments/told/dispute";
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp_told\",\"lost_minor\":100}";

@@ -53,7 +53,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void dashboard_refund_stops_a_larger_request(String provider) throws InterruptedException {
+    void dashboard_refund_blocks_larger_refund_request(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.rows().age(Duration.ofDays(2));
@@ -119,7 +119,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void cancel_that_arrives_first_stops_the_request(String provider) {
+    void early_cancel_blocks_later_refund_request(String provider) {
         Purchase purchase = Purchase.at(provider);
 
         assertThat(purchase.cancel(REFUND).brief()).isEqualTo("200 cancelled");
@@ -134,7 +134,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, dashboard", "stripe, desk", "adyen, dashboard", "adyen, desk"})
-    void top_up_does_not_send_a_replaced_refund(String provider, String replacedAt) throws InterruptedException {
+    void top_up_does_not_send_replaced_refund(String provider, String replacedAt) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         purchase.fake().simulateLowBalance(purchase.id());
         purchase.ask(REFUND, 3_000);
@@ -193,7 +193,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void already_paid_is_not_reported_as_failed(String provider) throws InterruptedException {
+    void already_paid_refund_is_not_reported_as_failed(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.ask(REFUND, 3_000);
@@ -224,7 +224,7 @@ class DuplicateRuleIT {
         assertThat(desk.open(dialog)
                         .send("/desk/payment/refund", "reason", "ticket 7")
                         .text())
-                .contains("The refund is recorded");
+                .contains("Refund created");
 
         Response held = OPERATORS.get("/refunds/" + Purchase.CALLER + "/" + key);
         Response approval = OPERATORS.post(

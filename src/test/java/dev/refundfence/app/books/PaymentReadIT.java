@@ -39,7 +39,7 @@ class PaymentReadIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"USD", "ISK"})
-    void euros_that_are_registered_as_another_currency_are_not_sent(String currency) {
+    void refund_registered_in_wrong_currency_is_not_sent(String currency) {
         String name = "as" + currency;
         STRIPE.capture("pi_" + name, 9_000_000, "eur");
         register(name, "pi_" + name, 90_000, currency);
@@ -50,7 +50,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void more_than_was_captured_goes_to_review() {
+    void refund_above_captured_amount_needs_review() {
         STRIPE.capture("pi_boasted", 9_000, "eur");
 
         assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review check_payment, moved []");
@@ -58,18 +58,18 @@ class PaymentReadIT {
     }
 
     @Test
-    void a_payment_that_stripe_does_not_know_goes_to_review() {
+    void refund_of_payment_unknown_to_stripe_needs_review() {
         assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review fix_and_resend, moved []");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ch_invented", "py_invented"})
-    void a_charge_that_stripe_does_not_know_cannot_be_registered(String charge) {
+    void charge_unknown_to_stripe_cannot_be_registered(String charge) {
         assertThat(register(charge, charge, 10_000, "EUR").brief()).isEqualTo("422 payment_unknown");
     }
 
     @Test
-    void the_events_of_a_seller_or_of_the_other_mode_are_listed() {
+    void seller_and_wrong_mode_events_are_listed_as_unmatched() {
         STRIPE.capture("pi_ofseller", 3_000, "eur");
         STRIPE.refundInDashboard("pi_ofseller", 3_000);
         long orphans = SHOP.observationsOfNoRefund();
@@ -84,7 +84,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void a_refund_from_before_the_registration_is_found() {
+    void finds_refund_made_before_payment_registration() {
         STRIPE.capture("pi_earlier", 10_000, "eur");
         STRIPE.refundInDashboard("pi_earlier", 3_000);
 
@@ -93,7 +93,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void a_dispute_without_an_event_holds_the_refund() {
+    void dispute_without_webhook_still_holds_refund() {
         STRIPE.capture("pi_quarrel", 10_000, "eur");
         STRIPE.dispute("pi_quarrel", "needs_response");
         register("quarrel", "pi_quarrel", 10_000, "EUR");
@@ -110,7 +110,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void ten_refunds_of_one_payment_at_once_do_not_stop_each_other() {
+    void ten_concurrent_refunds_do_not_block_each_other() {
         STRIPE.capture("pi_many", 10_000, "eur");
         register("many", "pi_many", 10_000, "EUR");
         List<String> keys = IntStream.range(0, 10).mapToObj(i -> "many-" + i).toList();
@@ -130,7 +130,7 @@ class PaymentReadIT {
         keys.forEach(key -> SHOP.awaitState(key, "succeeded"));
 
         assertThat(STRIPE.paidOrPendingAmounts("pi_many")).hasSize(10).containsOnly(250L);
-        assertThat(caller.get("/v1/payments/many").body().path("outside")).isEmpty();
+        assertThat(caller.get("/v1/payments/many").body().path("external")).isEmpty();
     }
 
     private IntakeClient.Response register(String payment, String atStripe, long minor, String currency) {

@@ -45,8 +45,18 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Validates what the adapters send and the fakes answer against the makers' own API descriptions, and reads the makers' samples and
- * vectors. These are not in this repository; {@code docs/how-to/test.md} says which files {@code -Dproviders.specs=FOLDER} needs.
+ * Checks the adapters' requests and the fakes' responses against the API specifications and samples that the providers publish. Those files
+ * are not in this repository. Copy them from GitHub into these subfolders of one folder, each with the extension {@code .json}, and pass
+ * {@code -Dproviders.specs=FOLDER}:
+ *
+ * <ul>
+ *   <li>{@code adyen}: checkout-v72 and webhooks-v1 are CheckoutService-v72.json and Webhooks-v1.json in Adyen/adyen-openapi. hmac-vectors
+ *       is a list of {@code hmacKey} and {@code item}, taken from {@code UtilTest} in Adyen's Java and Python libraries.
+ *   <li>{@code paypal}: payments-v2, orders-v2, disputes-v1 and webhooks-v1, from the folder openapi in
+ *       paypal/paypal-rest-api-specifications.
+ *   <li>{@code mollie}: refund, refund-list, payment, chargeback, chargeback-list, unprocessable-entity, webhook-event and event-blueprint,
+ *       from src/Fake in mollie/mollie-api-php.
+ * </ul>
  */
 @Tag("long")
 @Tag("providers")
@@ -61,7 +71,7 @@ class MakersDescriptionsTest {
     private final Set<String> undescribed = new ConcurrentSkipListSet<>();
 
     @Test
-    void adyens_requests_responses_and_events() throws IOException {
+    void adyen_messages_match_published_specification() throws IOException {
         JsonNode webhooks = file("adyen/webhooks-v1.json");
         try (FakeProvider adyen = FakeProvider.start("adyen")) {
             exercise("adyen", adyen, List.of(file("adyen/checkout-v72.json")));
@@ -87,7 +97,7 @@ class MakersDescriptionsTest {
     }
 
     @Test
-    void adyens_vectors_are_authentic_and_each_of_its_samples_is_understood() throws IOException {
+    void adyen_sample_webhooks_verify_and_parse() throws IOException {
         try (var adyen = new FakeAdyen()) {
             for (JsonNode vector : file("adyen/hmac-vectors.json")) {
                 Map<String, String> settings = new HashMap<>(adyen.settings());
@@ -133,7 +143,7 @@ class MakersDescriptionsTest {
     }
 
     @Test
-    void paypals_requests_responses_and_events() throws IOException {
+    void paypal_messages_match_published_specification() throws IOException {
         JsonNode webhooks = file("paypal/webhooks-v1.json");
         try (FakeProvider paypal = FakeProvider.start("paypal")) {
             paypal.capture(paypal.paymentId(1), 1_500, "EUR");
@@ -152,7 +162,7 @@ class MakersDescriptionsTest {
     }
 
     @Test
-    void mollies_samples_are_read() throws IOException {
+    void mollie_samples_are_parsed() throws IOException {
         try (FakeProvider mollie = FakeProvider.start("mollie");
                 var samples = new RawServer(
                         sample(201, "refund", "re_1"),

@@ -33,7 +33,7 @@ class ProviderCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
-    void an_honest_provider_breaks_nothing(String name) throws Exception {
+    void compliant_provider_passes_all_checks(String name) throws Exception {
         List<Finding> findings = check(name, null);
 
         assertThat(with(Verdict.BROKEN, findings)).isEmpty();
@@ -71,14 +71,14 @@ class ProviderCheckTest {
         "mollie, SIGNS_WRONGLY, WEBHOOK",
         "adyen, SENDS_NO_WEBHOOKS, WEBHOOK"
     })
-    void each_broken_promise_shows_in_its_own_row(String name, ContractViolation breach, String broken)
+    void each_contract_violation_is_reported_separately(String name, ContractViolation breach, String broken)
             throws Exception {
         assertThat(with(Verdict.BROKEN, check(name, breach)))
                 .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());
     }
 
     @Test
-    void the_prerequisites_name_a_missing_event_type() throws Exception {
+    void prerequisites_report_missing_event_type() throws Exception {
         try (var paypal = new FakePayPal()) {
             var account =
                     new TestAccount(InstalledProviders.types().get("paypal"), paypal.address(), paypal.settings());
@@ -94,7 +94,7 @@ class ProviderCheckTest {
     }
 
     @Test
-    void the_prerequisites_do_not_hold_for_a_payment_that_is_unknown_or_not_captured() throws Exception {
+    void prerequisites_fail_for_unknown_or_uncaptured_payment() throws Exception {
         try (FakeProvider fake = FakeProvider.start("mollie")) {
             var account = new TestAccount(InstalledProviders.types().get("mollie"), fake.address(), fake.settings());
             fake.capture(fake.paymentId(1), 10_000, "EUR");
@@ -109,7 +109,7 @@ class ProviderCheckTest {
     }
 
     @Test
-    void the_command_says_what_it_does_prints_no_secret_and_rejects_a_live_key(@TempDir Path folder) throws Exception {
+    void command_hides_secrets_and_rejects_live_key(@TempDir Path folder) throws Exception {
         try (FakeProvider mollie = FakeProvider.start("mollie")) {
             mollie.capture("tr_1", 10_000, "EUR");
             String key = mollie.settings().get("api-key");
@@ -120,7 +120,7 @@ class ProviderCheckTest {
                     .doesNotContain(key)
                     .endsWith("exit 0");
             assertThat(command(folder, mollie, key.replace("test_", "live_"), "live"))
-                    .contains("not those of a test account")
+                    .contains("requires a test account")
                     .endsWith("exit 2");
             assertThat(mollie.paidOrPendingAmounts("tr_1")).containsExactly(1L, 2L);
         }

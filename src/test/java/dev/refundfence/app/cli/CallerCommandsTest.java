@@ -18,30 +18,30 @@ class CallerCommandsTest {
     Path home;
 
     @Test
-    void unreachable_application_is_a_missing_service_with_the_fix() throws IOException {
+    void unreachable_application_error_explains_fix() throws IOException {
         Path stack = Files.createDirectories(home.resolve(".cache/stack"));
         Files.writeString(LoginFile.path(stack), "caller.shop=a secret for tests, longer than 32 bytes");
         var fixture = new CommandFixture(home, Map.of("application", "http://127.0.0.1:1"));
 
         try (fixture) {
             assertThat(refunds("cancel", "r-1"))
-                    .contains("nobody answers at", "./refunds up")
+                    .contains("cannot connect to", "./refunds up")
                     .endsWith("exit 3");
         }
     }
 
     @Test
-    void environment_says_which_order_service_asks_and_what_is_missing_is_named() {
+    void reads_caller_from_environment_and_reports_missing_variables() {
         CallerLogin login = CallerLogin.find(
                 Map.of("REFUNDS_URL", "https://refunds/", "REFUNDS_CALLER", "web-shop", "REFUNDS_SECRET", "secret"),
                 home);
 
         assertThat(login.toString()).isEqualTo("web-shop at https://refunds");
         assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_CALLER", "web-shop"), home))
-                .hasMessageContaining("Set REFUNDS_SECRET to what it signs with");
+                .hasMessageContaining("Set REFUNDS_SECRET to the caller's signing secret");
         assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_SECRET", "secret"), home))
-                .hasMessageContaining("Set REFUNDS_CALLER to its name");
+                .hasMessageContaining("Set REFUNDS_CALLER to the caller's name");
         assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_URL", "refunds:8080"), home))
-                .hasMessageContaining("REFUNDS_URL must be like http://127.0.0.1:8080");
+                .hasMessageContaining("REFUNDS_URL must be a URL without a query");
     }
 }

@@ -23,7 +23,7 @@ class CommandSettingsTest {
     @Test
     @Tag("service")
     @Tag("slow")
-    void migrate_and_verify_read_a_yaml_file_and_secret_files_that_end_with_a_line_break() throws IOException {
+    void migrate_and_verify_read_yaml_and_secret_files() throws IOException {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         Path secrets = Files.createDirectory(folder.resolve("secrets"));
         Files.writeString(secrets.resolve("refunds.db.password"), schema.password() + "\n");
@@ -45,7 +45,7 @@ class CommandSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"migrate", "verify"})
-    void misspelt_setting_in_a_file_stops_the_command(String command) throws IOException {
+    void misspelled_setting_in_file_stops_command(String command) throws IOException {
         assertThat(refunds(command, yaml("refunds.db.uri: jdbc:mysql://db/refunds")))
                 .contains("the nearest one is refunds.db.url")
                 .endsWith("exit 2");
@@ -53,15 +53,15 @@ class CommandSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refunds.db.password=hidden", "--refunds.db.password", "--jsno"})
-    void argument_that_spring_would_ignore_is_rejected(String argument) {
+    void rejects_argument_that_spring_would_ignore(String argument) {
         assertThat(refunds("verify", argument))
-                .contains("neither an option")
+                .contains("unknown argument: expected an option")
                 .doesNotContain("hidden")
                 .endsWith("exit 2");
     }
 
     @Test
-    void commands_that_call_the_application_find_its_port_and_path() throws IOException {
+    void commands_use_configured_application_port_and_path() throws IOException {
         assertThat(LocalStack.urlOnThisMachine(
                         SettingArguments.read(yaml("server: {port: 9000, servlet.context-path: /refunds}"))))
                 .isEqualTo("http://127.0.0.1:9000/refunds");

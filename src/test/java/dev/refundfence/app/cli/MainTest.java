@@ -41,20 +41,20 @@ class MainTest {
                 "erase",
                 "generate-completion"
             })
-    void every_command_explains_itself(String command) {
+    void every_command_has_help_text(String command) {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
     }
 
     @Test
-    void no_command_and_an_unknown_one_are_usage_errors() {
+    void missing_or_unknown_command_is_usage_error() {
         assertThat(run()).isEqualTo(ExitStatus.USAGE_ERROR);
         assertThat(run("refund-everything")).isEqualTo(ExitStatus.USAGE_ERROR);
         assertThat(err.toString()).contains("refund-everything");
     }
 
     @Test
-    void verify_names_each_difference_and_fails_only_if_there_is_one() {
+    void verify_lists_differences_and_fails_if_any_exist() {
         var differences = List.of(new Inconsistency("reserved_minor", "payment shop/p", 15, 1));
 
         assertThat(new Verify().printFindings(new Verify.Findings(List.of(), 3), new PrintWriter(out)))
@@ -65,11 +65,11 @@ class MainTest {
                 .contains(
                         "payment shop/p: reserved_minor is 1, recomputed 15",
                         "open cases: 3; see",
-                        "Only a settlement file");
+                        "use the settlement command");
     }
 
     @Test
-    void shell_completion_knows_the_commands() {
+    void shell_completion_lists_commands() {
         assertThat(run("generate-completion")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("complete", "serve");
     }

@@ -17,7 +17,7 @@ class OperatorLoginTest {
     Path noStack;
 
     @Test
-    void environment_says_who_asks_and_where() {
+    void reads_operator_and_url_from_environment() {
         OperatorLogin login = OperatorLogin.find(
                 Map.of("REFUNDS_URL", "https://desk", "REFUNDS_OPERATOR", "ann", "REFUNDS_OPERATOR_PASSWORD", "secret"),
                 noStack);
@@ -28,13 +28,13 @@ class OperatorLoginTest {
     }
 
     @Test
-    void what_is_missing_is_named_with_the_fix() {
+    void missing_setting_error_explains_fix() {
         assertThatThrownBy(() -> OperatorLogin.find(Map.of("REFUNDS_OPERATOR", "ann"), noStack))
                 .hasMessageContaining("Set REFUNDS_OPERATOR_PASSWORD");
     }
 
     @Test
-    void what_others_wrote_cannot_steer_the_terminal() {
+    void untrusted_text_cannot_inject_terminal_control_codes() {
         assertThat(TextTables.sanitize("ok\u001b[2Jgone\u202e")).isEqualTo("ok?[2Jgone?");
     }
 

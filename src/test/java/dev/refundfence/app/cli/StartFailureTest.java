@@ -9,7 +9,7 @@ import org.springframework.boot.web.server.PortInUseException;
 
 class StartFailureTest {
     @Test
-    void missing_service_keeps_its_status_under_whatever_spring_wraps_around_it() {
+    void wrapped_missing_service_error_keeps_its_exit_code() {
         Throwable wrapped = wrap(StartupException.serviceUnusable("no database at db:3306", null));
 
         assertThat(StartupException.findIn(wrapped))
@@ -29,7 +29,7 @@ class StartFailureTest {
     }
 
     @Test
-    void busy_port_is_named_with_its_settings() {
+    void busy_port_error_lists_relevant_settings() {
         assertThat(StartupException.findIn(wrap(new PortInUseException(8080))))
                 .get()
                 .satisfies(failure ->
@@ -37,7 +37,7 @@ class StartFailureTest {
     }
 
     @Test
-    void anything_else_keeps_its_stack_trace() {
+    void unexpected_error_keeps_its_stack_trace() {
         assertThat(StartupException.findIn(wrap(new IllegalStateException("a fault of ours"))))
                 .isEmpty();
     }

@@ -32,7 +32,8 @@ class SubmitTest {
     @ValueSource(strings = {"repeats", "none,repeats_line", "REPEATS_LINE"})
     void unknown_warning_is_a_usage_error(String kinds) {
         assertThat(Commands.refunds("submit", "--confirm=" + kinds, "refunds.csv"))
-                .contains("--confirm has an unknown warning; valid are may_be_paid, refunded_in_file, repeats_line")
+                .contains(
+                        "--confirm has an unknown warning; the valid warnings are may_be_paid, refunded_in_file, repeats_line")
                 .endsWith("exit 2");
     }
 }

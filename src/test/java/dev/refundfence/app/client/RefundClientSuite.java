@@ -80,7 +80,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void provider_fields_are_shown_and_belong_to_their_key() throws Exception {
+    void provider_fields_are_returned_and_fixed_per_key() throws Exception {
         captureAtStripe(euros(100));
         var plain = new NewRefund(id, new NewPayment(intent, "stripe", intent, euros(100)), euros(30));
         NewRefund request = plain.withProviderFields(Map.of("reverse_transfer", false));
@@ -93,7 +93,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_refund_is_paid_once_and_shows_what_moved_and_the_callers_own_words() throws Exception {
+    void refund_is_paid_once_and_returns_its_details() throws Exception {
         var request = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\"")).asBulk();
 
         assertThat(refunds.request(request)).isEqualTo(new Acceptance.Accepted());
@@ -110,9 +110,9 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_second_click_is_rejected_for_the_balance_that_it_has_seen_and_all_is_the_rest() throws Exception {
+    void rejects_second_click_with_stale_balance() throws Exception {
         var first = new NewRefund(id, id, euros(30)).ifRefundableIs(euros(100));
-        var rest = NewRefund.allThatIsLeft(id + 3, id, "EUR").withReason("cancelled", Map.of());
+        var rest = NewRefund.remainingBalance(id + 3, id, "EUR").withReason("cancelled", Map.of());
         assertThat(refunds.request(first)).isEqualTo(new Acceptance.Accepted());
         refunds.await(id, PATIENCE);
 
@@ -128,7 +128,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_request_that_waits_is_accepted_during_a_pause_and_its_repeat_gets_the_providers_answer() throws Exception {
+    void request_during_pause_is_accepted_and_completes_later() throws Exception {
         var request = new NewRefund(id, id, euros(30));
         pauseSends(true);
         RefundOutcome early;
@@ -151,7 +151,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_return_is_in_the_feed_of_outcomes() throws Exception {
+    void returned_refund_appears_in_outcome_feed() throws Exception {
         OutcomePage start = refunds.outcomes(null);
         refunds.request(new NewRefund(id, id, euros(30)));
         refunds.await(id, PATIENCE);
@@ -178,7 +178,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_payment_has_one_id_and_an_id_one_payment() {
+    void payment_ids_map_one_to_one() {
         assertThat(refunds.register(payment)).isEqualTo(new Registration.AlreadyRegistered());
         assertThat(List.of(
                         refunds.register(new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100))),
@@ -188,7 +188,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_further_capture_raises_the_amount_and_a_late_repeat_does_not_lower_it() {
+    void repeated_registration_does_not_undo_additional_capture() {
         var first = new NewPayment(id + 2, "ledger", payment.providerPaymentId() + 2, euros(40));
         var both = new NewPayment(id + 2, "ledger", first.providerPaymentId(), euros(100));
         refunds.register(first);
@@ -201,7 +201,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void an_earlier_refund_counts_and_a_request_under_its_old_key_pays_nothing() throws Exception {
+    void declared_earlier_refund_is_not_paid_again() throws Exception {
         Instant then = Instant.now().minus(Duration.ofDays(200));
         captureAtStripe(euros(100));
         refundElsewhere(euros(30), then);
@@ -228,7 +228,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void one_call_with_the_providers_id_is_enough_and_the_provider_shows_a_further_capture() throws Exception {
+    void refund_needs_only_provider_payment_id() throws Exception {
         captureAtStripe(euros(40));
         var request = new NewRefund(id, new NewPayment("stripe", intent), euros(30));
         assertThat(refunds.request(request)).isEqualTo(new Acceptance.Accepted());
@@ -245,7 +245,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void payment_under_the_providers_id_gets_the_shops_id_later() throws Exception {
+    void shop_id_can_be_added_to_payment_later() throws Exception {
         captureAtStripe(euros(100));
         refunds.request(new NewRefund(id, new NewPayment("stripe", intent), euros(30)));
         refunds.await(id, PATIENCE);
@@ -262,7 +262,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_carried_payment_that_contradicts_the_registered_one_is_rejected() {
+    void rejects_inline_payment_that_contradicts_registration() {
         var other = new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100));
 
         assertThat(rejection(new NewRefund(id, other, euros(30)))).isEqualTo("payment_conflict");
@@ -270,7 +270,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_request_that_is_wrong_stores_nothing_and_leaves_its_key_free() {
+    void invalid_request_leaves_operation_key_unused() {
         assertThat(refunds.request(new NewRefund(id, "unknown", euros(30))))
                 .isInstanceOf(Acceptance.Deferred.class)
                 .hasFieldOrPropertyWithValue("code", "payment_unknown");
@@ -284,7 +284,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void more_than_is_left_stays_rejected_although_money_comes_back() throws Exception {
+    void excess_request_stays_rejected_after_balance_is_restored() throws Exception {
         refunds.request(new NewRefund(id, id, euros(70)));
         refunds.await(id, PATIENCE);
         var more = new NewRefund(id + 2, id, euros(31));
@@ -306,7 +306,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_disputed_payment_holds_its_refund() {
+    void disputed_payment_holds_its_refund() {
         dispute();
 
         assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
@@ -314,7 +314,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_declined_refund_fails_and_frees_its_amount() throws Exception {
+    void declined_refund_fails_and_releases_its_amount() throws Exception {
         declineAtProvider(id);
         refunds.request(new NewRefund(id, id, euros(100)));
 
@@ -324,7 +324,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_refund_that_was_never_sent_can_be_cancelled() throws Exception {
+    void unsent_refund_can_be_cancelled() throws Exception {
         pauseSends(true);
         try {
             refunds.request(new NewRefund(id, id, euros(30)));
@@ -340,7 +340,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_request_after_its_cancel_is_never_paid() throws Exception {
+    void request_arriving_after_its_cancel_is_never_paid() throws Exception {
         assertThat(List.of(refunds.cancel(id), refunds.cancel(id))).containsOnly(Cancellation.CANCELLED);
         assertThat(refunds.status(id)).isEmpty();
 
@@ -354,7 +354,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void rejected_request_learns_of_its_cancel() {
+    void repeating_cancelled_request_reports_key_as_cancelled() {
         var request = new NewRefund(id, "unknown-" + id, euros(30));
         assertThat(refunds.request(request)).isInstanceOf(Acceptance.Deferred.class);
 
@@ -368,7 +368,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_wrong_secret_is_an_exception_in_every_method() {
+    void wrong_secret_makes_every_method_throw() {
         RefundClient wrong = clientWithAWrongSecret();
 
         assertThat(List.<Runnable>of(

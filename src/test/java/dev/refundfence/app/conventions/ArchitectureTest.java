@@ -173,7 +173,7 @@ class ArchitectureTest {
 
     // Reads the sources, because the compiler inlines constants, and ArchUnit then misses the dependency.
     @Test
-    void a_feature_of_the_engine_imports_only_earlier_features() throws IOException {
+    void engine_features_import_only_lower_layers() throws IOException {
         Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
         try (Stream<Path> files = Files.walk(engine)) {
             assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
@@ -196,7 +196,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_core_knows_a_batch_only_as_a_requester_and_a_label() throws IOException {
+    void core_does_not_depend_on_batches() throws IOException {
         Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
         List<String> storeOrShowTheLabel =
                 List.of("RefundIntake.java", "PaymentTables.java", "Jobs.java", "OutboxWriter.java");
@@ -284,7 +284,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void application_packages_have_no_cycles_and_only_the_command_line_uses_commands() {
+    void application_packages_are_acyclic_and_only_cli_uses_commands() {
         slices().matching(BASE + ".app.(**)").should().beFreeOfCycles().check(CODE);
         noClasses()
                 .that()

@@ -40,7 +40,7 @@ class DocumentationTest {
     }
 
     @Test
-    void every_page_that_a_comment_names_is_there() throws IOException {
+    void pages_mentioned_in_comments_exist() throws IOException {
         List<String> dead = new ArrayList<>();
         for (Path file : filesIn(HOME)
                 .filter(file -> file.toString().matches(".*\\.(java|sql|yml|xml)"))
@@ -56,7 +56,7 @@ class DocumentationTest {
     }
 
     @Test
-    void every_link_leads_to_a_file_and_to_a_heading_in_it() throws IOException {
+    void links_point_to_existing_files_and_headings() throws IOException {
         List<String> dead = new ArrayList<>();
         for (Path page : pagesIn(HOME)) {
             Matcher link = LINK.matcher(Files.readString(page));
@@ -83,7 +83,7 @@ class DocumentationTest {
     }
 
     @Test
-    void the_index_names_every_page() throws IOException {
+    void index_lists_every_page() throws IOException {
         Path index = DOCS.resolve("README.md");
         String links = Files.readString(index);
 
@@ -98,7 +98,7 @@ class DocumentationTest {
         "newChildWorkflowStub, java/src/main/java/StartAsChild.java",
         "execute_workflow, python/start_workflow.py"
     })
-    void guide_shows_the_examples_that_the_tests_run(String call, String example) throws IOException {
+    void guide_examples_match_tested_code(String call, String example) throws IOException {
         assertThat(HOME.resolve("examples/" + example))
                 .content()
                 .containsIgnoringWhitespaces(Guide.block("start-a-workflow", call));
@@ -107,14 +107,14 @@ class DocumentationTest {
     @ParameterizedTest
     @CsvSource({"class Shop, Shop.java", "class Returns implements, Returns.java", "class ReturnsTest, ReturnsTest.java"
     })
-    void spring_guide_shows_the_shop_that_the_tests_run(String text, String file) throws IOException {
+    void spring_guide_matches_tested_example_shop(String text, String file) throws IOException {
         assertThat(HOME.resolve("clients/spring-boot-starter-test/src/test/java/com/example/shop/" + file))
                 .content()
                 .isEqualToIgnoringWhitespace(Guide.block("spring-boot", text));
     }
 
     @Test
-    void readme_shows_the_command_of_the_guide() throws IOException {
+    void readme_command_matches_guide() throws IOException {
         String commands = Guide.block("start-a-workflow", "temporal workflow start");
 
         assertThat(HOME.resolve("README.md"))

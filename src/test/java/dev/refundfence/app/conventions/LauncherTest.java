@@ -21,17 +21,17 @@ class LauncherTest {
     private static final Path LAUNCHER = Folders.home().resolve("refunds");
 
     @Test
-    void command_that_does_not_exist_is_rejected_before_anything_is_built() throws Exception {
+    void unknown_command_is_rejected_before_build() throws Exception {
         Process launcher = run("refund-everything");
 
         assertThat(text(launcher))
-                .contains("there is no command refund-everything", "./refunds --help")
+                .contains("unknown command refund-everything", "./refunds --help")
                 .doesNotContain("JDK", "building");
         assertThat(launcher.waitFor()).isEqualTo(2);
     }
 
     @Test
-    void no_command_is_a_usage_error_with_the_commands() throws Exception {
+    void missing_command_prints_usage_error() throws Exception {
         Process launcher = run();
 
         assertThat(text(launcher)).contains("demo", "up, down");
@@ -39,7 +39,7 @@ class LauncherTest {
     }
 
     @Test
-    void every_command_of_the_command_line_is_let_through_and_named_in_the_help() throws IOException {
+    void every_cli_command_is_accepted_and_listed_in_help() throws IOException {
         Set<String> commands = Main.commandLine().getSubcommands().keySet();
         List<String> letThrough = Files.readAllLines(LAUNCHER).stream()
                 .filter(line -> line.contains("| build | help |"))
@@ -54,7 +54,7 @@ class LauncherTest {
     }
 
     @Test
-    void builds_again_only_after_a_change_and_a_deleted_file_is_one(@TempDir Path home) throws Exception {
+    void rebuilds_only_after_file_change_or_deletion(@TempDir Path home) throws Exception {
         Path source = project(home, """
         mkdir -p src/target ledger/target dev/ledger-faults/target dev/cli/target
         touch src/target/refunds-exec.jar ledger/target/ledger-exec.jar dev/ledger-faults/target/ledger-faults.jar dev/cli/target/dev-cli.jar
@@ -68,7 +68,7 @@ class LauncherTest {
     }
 
     @Test
-    void test_is_mavens_verify_and_fails_with_it(@TempDir Path home) throws Exception {
+    void test_command_fails_when_maven_verify_fails(@TempDir Path home) throws Exception {
         project(home, "echo maven $*; exit 1");
 
         assertThat(in(home, "test")).endsWith(" verify\nexit 1");
@@ -76,7 +76,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"test", "demo", "bench", "up", "up --provider stripe"})
-    void command_with_servers_of_its_own_gets_no_variable_of_a_real_installation(String command, @TempDir Path home)
+    void local_server_commands_ignore_production_environment_variables(String command, @TempDir Path home)
             throws Exception {
         project(home, "case $* in *verify) env ;; esac");
         script(home.resolve("bin/java"), "env");
@@ -119,14 +119,14 @@ class LauncherTest {
     }
 
     @Test
-    void install_fails_with_maven(@TempDir Path home) throws Exception {
+    void install_fails_when_maven_fails(@TempDir Path home) throws Exception {
         project(home, "exit 1");
 
         assertThat(in(home, "install")).doesNotContain("installed in").endsWith("exit 1");
     }
 
     @Test
-    void named_test_that_has_not_run_fails(@TempDir Path home) throws Exception {
+    void fails_if_requested_test_did_not_run(@TempDir Path home) throws Exception {
         project(home, """
         mkdir -p engine/target
         case $* in *A#right*) echo '<testcase/>' >engine/target/TEST-A.xml && touch -t 209901010000 engine/target/TEST-A.xml ;; esac
@@ -137,7 +137,7 @@ class LauncherTest {
     }
 
     @Test
-    void failed_build_shows_mavens_errors_and_starts_nothing(@TempDir Path home) throws Exception {
+    void failed_build_shows_maven_errors_and_starts_nothing(@TempDir Path home) throws Exception {
         project(home, "echo '[ERROR] A.java'; exit 1");
 
         assertThat(in(home, "demo")).contains("[ERROR] A.java").endsWith("build.log\nexit 1");
@@ -177,8 +177,7 @@ class LauncherTest {
     }
 
     @Test
-    void installed_maven_is_used_where_the_wrapper_cannot_download_and_the_download_is_tried_once(@TempDir Path home)
-            throws Exception {
+    void falls_back_to_installed_maven_if_download_fails(@TempDir Path home) throws Exception {
         project(home, "echo the installed one ran");
         script(home.resolve("mvnw"), "echo tried >>tries; exit 1");
 
@@ -190,7 +189,7 @@ class LauncherTest {
     }
 
     @Test
-    void variable_that_is_set_but_empty_counts_as_unset(@TempDir Path home) throws Exception {
+    void empty_variable_counts_as_unset(@TempDir Path home) throws Exception {
         project(home, "echo ${CHROMIUM-unset} ${REFUNDS_DB_URL-unset} ${KEPT-unset}");
 
         assertThat(in(home, "mvn", Map.of("CHROMIUM", "", "REFUNDS_DB_URL", "", "KEPT", "kept", "PEM", "a\nKEPT=\nb")))
@@ -198,7 +197,7 @@ class LauncherTest {
     }
 
     @Test
-    void empty_threshold_stays_set_so_that_it_is_rejected(@TempDir Path home) throws Exception {
+    void empty_threshold_is_passed_on_for_validation(@TempDir Path home) throws Exception {
         project(home, "echo \"[${REFUNDS_APPROVAL_ABOVE_EUR-unset}]\"");
 
         assertThat(in(home, "mvn", Map.of("REFUNDS_APPROVAL_ABOVE_EUR", ""))).endsWith("[]\nexit 0");
@@ -206,7 +205,7 @@ class LauncherTest {
 
     /** Apple's stub is first on the PATH, and reports the version of the newest JDK. Some shells also name it in JAVA_HOME. */
     @Test
-    void apples_stub_is_neither_run_nor_taken_for_a_jdk(@TempDir Path home) throws Exception {
+    void macos_java_stub_is_not_used_as_jdk(@TempDir Path home) throws Exception {
         project(home, "echo $JAVA_HOME");
         script(home.resolve("bin/javac"), "touch stub-ran; echo javac 99");
         Path jdk = newestJdk(home.resolve("Library/Java/JavaVirtualMachines/temurin.jdk/Contents/Home"));
@@ -219,7 +218,7 @@ class LauncherTest {
     }
 
     @Test
-    void java_home_may_hold_only_links_to_the_jdk_as_homebrews_does(@TempDir Path home) throws Exception {
+    void accepts_homebrew_java_home_with_symlinks(@TempDir Path home) throws Exception {
         project(home, "echo $JAVA_HOME");
         Path brew = home.resolve("openjdk");
         Path jdk = newestJdk(brew.resolve("libexec/openjdk.jdk/Contents/Home"));

@@ -16,7 +16,7 @@ class ShippedLibrariesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"src/target/refunds-exec.jar", "ledger/target/ledger-exec.jar"})
-    void the_jar_has_no_code_for_demos_or_tests(String file) throws Exception {
+    void jar_contains_no_demo_or_test_code(String file) throws Exception {
         try (ZipFile jar = new ZipFile(HOME.resolve(file).toFile())) {
             assertThat(jar.stream().map(ZipEntry::getName))
                     .anyMatch(name -> name.startsWith("BOOT-INF/lib/jooq"))

@@ -86,7 +86,7 @@ class CrashIT {
     }
 
     @Test
-    void faults_lose_nothing_and_pay_nothing_twice() {
+    void faults_cause_no_lost_or_duplicate_refunds() {
         long seed = Long.getLong("crash.seed", System.nanoTime());
         System.out.println("crash.seed=" + seed);
         List<Cell> cells = new ArrayList<>(cells());

@@ -78,7 +78,7 @@ class InstancesIT {
     }
 
     @Test
-    void each_invariant_is_found_broken_when_it_is() {
+    void verification_detects_each_broken_invariant() {
         shop.capture("pay-planted", 1000, "TWD");
         shop.refunds().request(new NewRefund("planted", "pay-planted", new Money(1000, "TWD")));
         shop.awaitIdle();

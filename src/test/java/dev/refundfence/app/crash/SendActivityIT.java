@@ -99,7 +99,7 @@ class SendActivityIT {
     }
 
     @Test
-    void killed_worker_pays_nobody_twice() {
+    void killed_worker_causes_no_duplicate_refund() {
         List<Refund> refunds = holdAtEveryMoment();
 
         worker.kill();
@@ -110,7 +110,7 @@ class SendActivityIT {
     }
 
     @Test
-    void frozen_worker_pays_nobody_twice() {
+    void frozen_worker_causes_no_duplicate_refund() {
         List<Refund> refunds = holdAtEveryMoment();
         Instance other = stack.addApplication();
         var logs = new ProcessLogs(folder);
@@ -133,7 +133,7 @@ class SendActivityIT {
     }
 
     @Test
-    void sigterm_loses_no_response() throws IOException {
+    void sigterm_does_not_lose_provider_response() throws IOException {
         Refund refund = held.requestAndHold(Moment.AT_PROVIDER);
         ProcessHandle process = worker.process().orElseThrow();
         int logged = Files.readString(worker.log()).length();
@@ -152,7 +152,7 @@ class SendActivityIT {
 
     /** The new run repeats the claim with a new id, and finds the refund taken. */
     @Test
-    void reset_does_not_claim_again() {
+    void activity_reset_before_send_refunds_once() {
         Refund refund = held.requestAndHold(Moment.BEFORE_REQUEST);
         var logs = new ProcessLogs(folder);
         long claims = logs.ended(refund.key(), "claim");
@@ -166,7 +166,7 @@ class SendActivityIT {
 
     /** A slow claim has its id from an earlier workflow task, so the new run gets the same fence, and repeats the send. */
     @Test
-    void reset_does_not_send_again() {
+    void activity_reset_does_not_resend_refund() {
         Refund refund = held.requestWithSlowClaimAndHold(Moment.BEFORE_REQUEST);
         double before = repeatedSends();
 
@@ -182,7 +182,7 @@ class SendActivityIT {
     }
 
     @Test
-    void unpause_does_not_send_again() {
+    void unpausing_activity_does_not_resend_refund() {
         Refund refund = held.requestAndHold(Moment.RESPONSE_RECEIVED);
         double before = repeatedSends();
         pauseAndFailSend(refund);

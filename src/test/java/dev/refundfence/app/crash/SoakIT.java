@@ -93,7 +93,7 @@ class SoakIT {
     }
 
     @Test
-    void processes_are_killed_and_stalled_and_the_ledger_does_its_worst() {
+    void survives_process_kills_stalls_and_ledger_faults() {
         survives(LENGTH, () -> {});
 
         ProcessLogs logs = new ProcessLogs(folder);
@@ -102,17 +102,17 @@ class SoakIT {
     }
 
     @Test
-    void temporal_forgets_everything_meanwhile() {
+    void survives_temporal_data_loss() {
         survives(LENGTH, this::forgetWorkflows);
     }
 
     @Test
-    void database_is_killed_meanwhile() {
+    void survives_database_crash() {
         survives(LENGTH, this::killDatabase);
     }
 
     @Test
-    void temporal_forgets_everything_and_the_database_is_killed_meanwhile() {
+    void survives_temporal_data_loss_with_database_crash() {
         survives(LENGTH, () -> {
             forgetWorkflows();
             killDatabase();

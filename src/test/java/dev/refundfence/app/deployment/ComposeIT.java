@@ -92,7 +92,7 @@ class ComposeIT {
     }
 
     @Test
-    void guide_refunds_with_the_bearer_key_and_the_desk_links_to_temporal() throws Exception {
+    void documented_refund_example_works_with_bearer_key() throws Exception {
         SHELL.run(Guide.block("compose", "deploy/test-payment"));
         awaitPaid("return-1");
 
@@ -106,7 +106,7 @@ class ComposeIT {
     }
 
     @Test
-    void provider_in_the_env_file_pays() throws Exception {
+    void provider_configured_in_env_file_processes_refund() throws Exception {
         stripe.capture("pi_1", 2_000, "USD");
 
         asCaller(Guide.block("compose", "pi_…").replace("pi_…", "pi_1"));
@@ -116,7 +116,7 @@ class ComposeIT {
     }
 
     @Test
-    void test_payment_is_refunded_once_although_the_script_runs_twice() throws Exception {
+    void running_test_payment_script_twice_refunds_once() throws Exception {
         SHELL.run("deploy/test-payment twice 3000; deploy/test-payment twice 3000");
 
         awaitPaid("refund-twice");
@@ -124,7 +124,7 @@ class ComposeIT {
     }
 
     @Test
-    void test_payment_prints_why_a_refund_is_rejected() throws Exception {
+    void test_payment_script_prints_rejection_reason() throws Exception {
         assertThat(SHELL.runRejected("deploy/test-payment too-much 10001"))
                 .contains("POST /v1/refunds", "exceeds_refundable");
     }

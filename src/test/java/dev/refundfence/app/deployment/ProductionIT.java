@@ -117,7 +117,7 @@ class ProductionIT {
     @Order(1)
     @Tag("long")
     @Tag("cluster")
-    void cold_instance_accepts_forty_refunds_of_one_payment_at_once() {
+    void cold_instance_accepts_forty_concurrent_refunds() {
         SHOP.capture("busy", 4_000, "TWD");
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -141,7 +141,7 @@ class ProductionIT {
     }
 
     @Test
-    void callers_trace_goes_on_through_claim_call_and_write_and_is_in_the_log() throws IOException {
+    void caller_trace_propagates_to_all_steps_and_logs() throws IOException {
         String trace = refundUntilThisInstanceSends();
 
         List<String> steps = List.of(
@@ -179,7 +179,7 @@ class ProductionIT {
     }
 
     @Test
-    void span_of_a_request_has_its_route_and_not_its_path() {
+    void request_span_contains_route_instead_of_path() {
         String trace = "1bf7651916cd43dd8448eb211c80319c";
 
         IntakeClient.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
@@ -190,7 +190,7 @@ class ProductionIT {
     }
 
     @Test
-    void span_of_a_failed_request_names_the_exception_and_does_not_quote_the_request() {
+    void failed_request_span_omits_request_content() {
         String trace = "2cf7651916cd43dd8448eb211c80319c";
 
         RestClient.create()
@@ -218,7 +218,7 @@ class ProductionIT {
     }
 
     @Test
-    void temporals_own_metrics_are_published_and_show_that_its_settings_are_obeyed() {
+    void temporal_metrics_are_published_and_reflect_settings() {
         RestClient metrics = RestClient.create(instance.managementUrl() + "/actuator/prometheus");
         String slots =
                 "temporal_worker_task_slots_available.*task_queue=\"refunds\",worker_type=\"ActivityWorker\".* 37.0";
@@ -230,7 +230,7 @@ class ProductionIT {
     }
 
     @Test
-    void clients_and_settlement_files_work_under_the_sub_path(@TempDir Path folder) throws Exception {
+    void clients_and_settlement_files_work_under_context_path(@TempDir Path folder) throws Exception {
         issuer.accounts.put("cli", new Account("cli@shop.example", BOTH));
         assertThat(new HttpRefundClient(URI.create(url), CALLER, SharedStack.SECRET + CALLER).status("none"))
                 .isEmpty();
@@ -258,7 +258,7 @@ class ProductionIT {
     }
 
     @Test
-    void two_accounts_of_one_person_are_never_four_eyes() {
+    void same_person_cannot_approve_through_second_account() {
         DeskBrowser.assumeInstalled();
         issuer.accounts.put("ann", new Account("ann@shop.example", BOTH));
         issuer.accounts.put("ann-admin", new Account("ANN@shop.example", BOTH));
@@ -271,7 +271,7 @@ class ProductionIT {
         assertThat(approve(password, approval).brief()).isEqualTo("403 self_approval");
         try (DeskBrowser ann = signOn("ann-admin", page);
                 DeskBrowser bob = signOn("bob", page)) {
-            assertThat(ann.text()).contains("You asked for this refund, so another person must approve it.");
+            assertThat(ann.text()).contains("You requested this refund, so someone else must approve it.");
             assertThat(ann.press("Log out").assertAccessible().text()).contains("You are logged out.");
 
             bob.press("Approve and send");
@@ -286,7 +286,7 @@ class ProductionIT {
     }
 
     @Test
-    void request_cannot_be_approved_after_its_author_has_lost_the_role() {
+    void request_cannot_be_approved_after_author_loses_role() {
         issuer.accounts.put("cat", new Account("cat@shop.example", BOTH));
         issuer.accounts.put("dan", new Account("dan@shop.example", BOTH));
         String approval = ask("cat", "orphaned");
@@ -303,7 +303,7 @@ class ProductionIT {
     }
 
     @Test
-    void return_from_the_issuer_works_only_in_the_browser_that_began_the_login() {
+    void login_callback_works_only_in_originating_browser() {
         DeskBrowser.assumeInstalled();
         issuer.accounts.put("mal", new Account("mal@shop.example", BOTH));
         try (DeskBrowser mal = DeskBrowser.withoutJavaScript(url)) {
@@ -312,13 +312,13 @@ class ProductionIT {
                     .request()
                     .get(url + "/desk/login/oauth2/sso", RequestOptions.create().setMaxRedirects(0));
 
-            assertThat(enter(mal, "mal").text()).contains("begun in another browser");
+            assertThat(enter(mal, "mal").text()).contains("started in a different browser");
             assertThat(mal.open("/desk").text()).contains("Log in");
         }
     }
 
     @Test
-    void token_is_rejected_unless_it_is_ours_recent_and_names_a_person() throws JOSEException {
+    void rejects_foreign_old_or_anonymous_tokens() throws JOSEException {
         issuer.accounts.put("tom", new Account("tom@shop.example", BOTH));
         List<Consumer<JwtClaimsSet.Builder>> faults = List.of(
                 claims -> claims.audience(List.of(AuthorizationServer.CLIENT)),

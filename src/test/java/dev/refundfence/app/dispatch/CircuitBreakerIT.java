@@ -20,7 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @Tag("slow")
 class CircuitBreakerIT {
 
-    private static final String NOTICE = "Several refunds in a row got no answer";
+    private static final String NOTICE = "did not respond to several refunds in a row";
 
     @Autowired
     private ProviderControls controls;
@@ -29,7 +29,7 @@ class CircuitBreakerIT {
     private Transactions transactions;
 
     @Test
-    void refunds_wait_unsent_after_five_unanswered_ones_and_are_paid_once_after_a_probe() {
+    void five_unanswered_calls_pause_sends_until_probe_succeeds() {
         List<Purchase> unanswered = purchases(UnansweredSends.PAYMENTS_IN_A_ROW);
         List<Purchase> later = purchases(3);
         for (Purchase purchase : unanswered) {
@@ -46,7 +46,7 @@ class CircuitBreakerIT {
 
         later.forEach(purchase -> purchase.ask("refund", 3_000));
 
-        assertThat(DeclineFixture.desk().open("/desk/providers").text()).contains(NOTICE, "Waiting for an answer");
+        assertThat(DeclineFixture.desk().open("/desk/providers").text()).contains(NOTICE, "Not responding");
         assertThat(later)
                 .allSatisfy(purchase -> assertThat(purchase.attempts("refund")).isEmpty());
 
@@ -57,8 +57,7 @@ class CircuitBreakerIT {
         assertThat(DeclineFixture.desk().open("/desk/providers").text()).doesNotContain(NOTICE);
 
         setAtMollie("slowed_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
-        assertThat(DeclineFixture.desk().open("/desk/providers").text())
-                .contains("at most 0.25 a second instead of 100");
+        assertThat(DeclineFixture.desk().open("/desk/providers").text()).contains("from 100 to 0.25 calls per second");
     }
 
     private static List<Purchase> purchases(int count) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class LowBalanceIT {
 
     private static final String WAITS = "manual_review insufficient_balance";
-    private static final String FOR_SUPPORT = "once the account at the payment provider has the money";
+    private static final String FOR_SUPPORT = "once funds are available at our payment provider";
 
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
@@ -39,7 +39,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void the_rest_of_a_mass_refund_at_adyen_waits_and_one_action_sends_it() throws InterruptedException {
+    void adyen_refunds_wait_on_low_balance_until_released() throws InterruptedException {
         List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
                 .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();
@@ -51,7 +51,8 @@ class LowBalanceIT {
         }
 
         assertThat(rest).extracting(DeclineFixture::awaitDecision).containsOnly(WAITS);
-        assertThat(desk.open("/desk").text()).contains("Our balance at Adyen is too low", "5 refunds wait for €225.00");
+        assertThat(desk.open("/desk").text())
+                .contains("Our balance at Adyen is too low", "5 refunds are waiting for €225.00");
         assertThat(OPERATORS.get("/low-balances").body().required("items"))
                 .extracting(low -> Stream.of("provider", "currency", "refunds", "missing_minor")
                         .map(field -> low.required(field).asString())
@@ -64,7 +65,7 @@ class LowBalanceIT {
         assertThat(desk.open("/desk/providers")
                         .send("/desk/providers/topped-up", "provider", "adyen", "reason", "transfer 7")
                         .text())
-                .contains("The refunds that wait at Adyen are being sent");
+                .contains("The waiting refunds are being sent to Adyen");
 
         for (DeclineFixture ticket : rest) {
             // Adyen repeats its rejection of the first refund while the second is under way.
@@ -83,13 +84,14 @@ class LowBalanceIT {
     }
 
     @Test
-    void a_refund_that_mollie_has_queued_is_shown_as_waiting_for_our_money_and_needs_no_action() {
+    void refund_queued_by_mollie_needs_no_action() {
         DeclineFixture scene = unfunded("mollie", "queued", 5_000);
         SHOP.awaitAttempt(scene.name(), "reconcile pending");
         scene.age("5 DAY");
 
-        assertThat(scene.page(desk)).contains("Our balance is too low", FOR_SUPPORT);
-        assertThat(desk.open("/desk").text()).contains("Our balance at Mollie is too low", "1 refund waits for €50.00");
+        assertThat(scene.page(desk)).contains("Our provider balance is too low", FOR_SUPPORT);
+        assertThat(desk.open("/desk").text())
+                .contains("Our balance at Mollie is too low", "1 refund is waiting for €50.00");
 
         scene.fake().topUp(scene.id());
         SHOP.awaitState(scene.name(), "succeeded");
@@ -99,7 +101,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void one_action_sends_what_stripe_has_rejected_or_failed_and_not_what_it_has_queued() {
+    void release_resends_declined_stripe_refunds_but_not_queued_ones() {
         DeclineFixture rejected = unfunded("stripe", "rejected", 1_000);
         DeclineFixture failed = acceptedByStripe("failed");
         DeclineFixture queued = acceptedByStripe("pending");
@@ -125,7 +127,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void the_same_action_sends_what_paypal_has_rejected() {
+    void release_resends_refunds_declined_by_paypal() {
         DeclineFixture scene = unfunded("paypal", "at-paypal", 3_000);
         assertThat(scene.awaitDecision()).isEqualTo(WAITS);
 

@@ -38,7 +38,7 @@ class OvertakingIT {
     private final Shop small = Shop.at(STACK, SMALL);
 
     @Test
-    void single_refunds_overtake_a_bulk_backlog_which_has_no_workflows_while_it_waits() {
+    void single_refunds_overtake_bulk_backlog() {
         mass.capture("backlog", BACKLOG, "TWD");
         mass.capture("own-single", 1, "TWD");
         small.capture("other-single", 1, "TWD");

@@ -102,7 +102,7 @@ class RateLimitIT {
 
     @Test
     @Tag("full-size-only") // Calls per refund are meaningless for a small backlog.
-    void provider_that_stood_still_is_not_stormed_when_it_is_back() {
+    void recovered_provider_gets_no_burst_of_requests() {
         int refunds = 1_000;
         // After a timeout, the payment's other refunds wait for a lookup. That is not measured here.
         refundsPerPayment = 1;
@@ -121,7 +121,7 @@ class RateLimitIT {
     }
 
     @Test
-    void backlog_that_is_let_go_reaches_the_ledger_at_its_rate_limit_and_no_faster() {
+    void released_backlog_respects_rate_limit() {
         backlog("many", BACKLOG);
         shop.awaitIdle();
 
@@ -138,7 +138,7 @@ class RateLimitIT {
     }
 
     @Test
-    void refunds_that_start_at_once_and_refunds_that_queue_share_one_rate_limit() {
+    void immediate_and_queued_refunds_share_rate_limit() {
         // Only the sole open refund of a payment may start at once.
         refundsPerPayment = 1;
         ask("burst", BACKLOG);

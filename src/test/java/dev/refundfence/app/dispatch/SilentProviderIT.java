@@ -77,7 +77,7 @@ class SilentProviderIT {
     }
 
     @Test
-    void refunds_of_one_provider_close_while_all_calls_to_another_hang() throws InterruptedException {
+    void hanging_provider_does_not_block_other_providers() throws InterruptedException {
         for (int i = 0; i < SILENT; i++) {
             stripe.capture("pi_silent" + i, 100, "eur");
             shop.register(

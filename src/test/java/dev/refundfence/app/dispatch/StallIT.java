@@ -21,14 +21,14 @@ import org.springframework.beans.factory.annotation.Autowired;
 class StallIT {
 
     private static final String CALLER = "stall";
-    private static final String BANNER = "Refunds at Ledger are due, and none is being sent.";
+    private static final String BANNER = "Refunds to be sent through Ledger are stuck.";
     private static final List<String> KEYS = List.of("still-1", "still-2");
 
     @Autowired
     private StallMonitor monitor;
 
     @Test
-    void every_page_and_the_metric_tell_of_a_stall_until_refunds_move_again() {
+    void pages_and_metric_report_stall_until_refunds_resume() {
         DeskBrowser.assumeInstalled();
         try (DeskScene scene = new DeskScene(CALLER);
                 DeskBrowser ann = scene.ann()) {
@@ -53,12 +53,13 @@ class StallIT {
                         .isEqualTo(2);
                 for (String page :
                         List.of("/desk", "/desk/providers", "/desk/audit", scene.page("refund", "still-2"))) {
-                    assertThat(ann.open(page).text()).contains(BANNER, "Sends are paused.", "an approver resumes");
+                    assertThat(ann.open(page).text())
+                            .contains(BANNER, "Sending is paused.", "ask an approver to resume");
                 }
                 assertThat(ann.assertAccessible().text())
-                        .contains("Place in the queue 2")
+                        .contains("Position in the queue 2")
                         .doesNotContain("Open in Temporal");
-                assertThat(ann.follow("A waiting refund").text()).contains("still-1");
+                assertThat(ann.follow("View an affected refund").text()).contains("still-1");
                 try (DeskBrowser stranger = DeskBrowser.at(scene.stack.applicationUrl())) {
                     assertThat(stranger.open("/desk").text()).doesNotContain(BANNER);
                 }
@@ -74,7 +75,8 @@ class StallIT {
 
             assertThat(metrics.sum("refund_stall{cause=\"paused\",provider=\"ledger\"}"))
                     .isZero();
-            assertThat(ann.open(scene.page("refund", "still-2")).text()).doesNotContain(BANNER, "Place in the queue");
+            assertThat(ann.open(scene.page("refund", "still-2")).text())
+                    .doesNotContain(BANNER, "Position in the queue");
         }
     }
 

@@ -118,7 +118,7 @@ class StuckRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void run_that_claims_meanwhile_is_kept(boolean isAdmittedAgain) throws InterruptedException {
+    void run_that_claims_refund_during_check_is_kept(boolean isAdmittedAgain) throws InterruptedException {
         scene.claimed(job);
         String slow = startAndKeepTaskOpen();
         scene.change(job, LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
@@ -146,7 +146,7 @@ class StuckRunTest {
     }
 
     @Test
-    void run_that_has_just_got_a_worker_is_kept() throws InterruptedException {
+    void run_just_picked_up_by_worker_is_kept() throws InterruptedException {
         String delayed = startAndKeepTaskOpen();
         scene.change(job, ADMISSION_RAN_OUT);
 
@@ -157,7 +157,7 @@ class StuckRunTest {
 
     /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
     @Test
-    void run_of_a_key_in_another_case_is_replaced() throws InterruptedException {
+    void run_whose_key_differs_in_case_is_replaced() throws InterruptedException {
         scene.claimed(job);
         String twin = WorkflowIds.forRefund(key).toUpperCase(Locale.ROOT);
         start(twin, TaskQueues.REFUNDS);
@@ -183,7 +183,7 @@ class StuckRunTest {
     }
 
     @Test
-    void failed_start_is_repeated() throws InterruptedException {
+    void failed_workflow_start_is_retried() throws InterruptedException {
         dispatchAfter(ADMISSION_RAN_OUT);
 
         assertThat(openRunId()).isNotEmpty();

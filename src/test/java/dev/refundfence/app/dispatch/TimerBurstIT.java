@@ -116,7 +116,7 @@ class TimerBurstIT {
     }
 
     @Test
-    void lookups_keep_to_the_rate_limit() throws IOException {
+    void lookups_respect_rate_limit() throws IOException {
         List<ValidRefundRequest> pending = createPendingRefunds();
         pending.forEach(refund -> stripe.setStatusOfAllRefunds(refund.paymentId(), "succeeded"));
         stack.application().start();

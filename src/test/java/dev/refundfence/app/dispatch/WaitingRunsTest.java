@@ -44,7 +44,7 @@ class WaitingRunsTest {
     }
 
     @Test
-    void replaces_the_terminated_run_of_an_open_refund_only() {
+    void replaces_terminated_run_only_for_open_refund() {
         long open = jobs.getFirst();
         long cancelled = jobs.getLast();
         new Withdrawals(scene.transactions).cancel(scene.key(cancelled));
@@ -58,7 +58,7 @@ class WaitingRunsTest {
     }
 
     @Test
-    void wakes_idle_runs_that_show_an_ended_hold() {
+    void wakes_idle_workflows_after_hold_ends() {
         jobs.forEach(job -> scene.change(job, "updated_at = updated_at + INTERVAL 1 DAY, next_run_at = '2020-01-01'"));
         jobs.forEach(this::startRunThatShowsAHold);
         awaitListed("Running");

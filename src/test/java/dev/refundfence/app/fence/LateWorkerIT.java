@@ -64,7 +64,7 @@ class LateWorkerIT {
     private record Held(String name, RefundKey key, Fence fence) {}
 
     @Test
-    void a_worker_that_stalls_after_its_send_cannot_write_and_its_response_is_kept_as_evidence() {
+    void worker_stalled_after_send_can_only_store_evidence() {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
         var begun = (BeginCallResult.Begun) readPayment(held).get();
@@ -74,19 +74,19 @@ class LateWorkerIT {
         var result = new CallResult(held.key(), held.fence(), NextAction.SEND, response.outcome(), response.response());
 
         assertThat(calls.store(result)).isEqualTo(FencedCalls.StoreOutcome.LATE);
-        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Result.SUPERSEDED);
+        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Status.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
 
     @Test
-    void a_worker_that_stalls_before_its_send_may_not_send() {
+    void worker_stalled_before_send_cannot_send() {
         Held held = claimed();
         Supplier<BeginCallResult> beginSend = readPayment(held);
 
         forceTakeoverAndAwaitSuccess(held);
 
         assertThat(beginSend.get()).isInstanceOf(BeginCallResult.Superseded.class);
-        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Result.SUPERSEDED);
+        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteResult.Status.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
 

@@ -62,7 +62,7 @@ class LostResponseIT {
     }
 
     @Test
-    void a_refund_whose_response_was_cut_is_looked_up_and_moves_money_once() throws Exception {
+    void refund_is_looked_up_and_paid_once() throws Exception {
         shop.capture("pay-cut", 1500, "TWD");
         shop.ledger().inject("cut-1", "webhook_never", "cut_response times=1");
 
@@ -79,7 +79,7 @@ class LostResponseIT {
     /** The ledger's webhook is only a hint, so the dispatcher has it checked by a lookup, which can overtake the workflow's own. */
     @Test
     @Tag("slow")
-    void a_refund_whose_response_was_cut_makes_no_second_lookup_once_its_webhook_is_confirmed() throws Exception {
+    void confirmed_webhook_avoids_second_lookup() throws Exception {
         shop.capture("pay-overtaken", 1500, "TWD");
         shop.ledger().inject("overtaken-1", "webhook_held", "cut_response times=1");
 
@@ -111,7 +111,7 @@ class LostResponseIT {
     }
 
     @Test
-    void a_refund_asked_over_http_starts_eagerly() {
+    void http_request_starts_workflow_eagerly() {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-lean", 100, "TWD");
         shop.ledger().inject("lean-1", "webhook_never");
@@ -129,7 +129,7 @@ class LostResponseIT {
     }
 
     @Test
-    void prometheus_reads_what_became_of_a_refund_and_whether_the_database_answers() throws Exception {
+    void prometheus_reports_refund_outcomes_and_database_health() throws Exception {
         shop.capture("pay-counted", 800, "TWD");
         shop.ledger().inject("counted-1", "webhook_never", "cut_response times=1");
         double closed = numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\"");
@@ -152,7 +152,7 @@ class LostResponseIT {
     }
 
     @Test
-    void the_ledgers_webhook_about_a_lost_response_is_kept_with_the_refunds_evidence() throws Exception {
+    void ledger_webhook_is_stored_as_evidence() throws Exception {
         shop.capture("pay-told", 700, "TWD");
         shop.ledger().inject("told-1", "cut_response times=1");
 
@@ -164,7 +164,7 @@ class LostResponseIT {
     }
 
     @Test
-    void webhooks_that_nobody_signed_are_rejected_and_not_stored() {
+    void unsigned_webhooks_are_rejected_and_not_stored() {
         long before = shop.observationsOfNoRefund();
 
         assertThat(shop.webhook("ledger", "{\"type\":\"refund.succeeded\"}")).isEqualTo("401 signature_invalid");
@@ -175,7 +175,7 @@ class LostResponseIT {
     }
 
     @Test
-    void the_same_request_again_is_the_same_refund_even_after_it_closed() throws Exception {
+    void repeated_request_returns_same_finished_refund() throws Exception {
         shop.capture("pay-again", 900, "TWD");
         RefundClient refunds = shop.refunds();
         NewRefund request = refundRequest("again-1", "pay-again", 400);
@@ -189,7 +189,7 @@ class LostResponseIT {
     }
 
     @Test
-    void a_refund_that_was_never_sent_can_be_taken_back() throws Exception {
+    void unsent_refund_can_be_cancelled() throws Exception {
         NewPayment payment = new NewPayment("pay-back", "ledger", "wallet-x/pay-back", new Money(900, "TWD"));
         assertThat(shop.refunds().register(payment)).isEqualTo(new Registration.Registered());
         assertThat(shop.refunds().register(new NewPayment("pay-odd", "ledger", "no-slash", payment.captured())))
@@ -212,7 +212,7 @@ class LostResponseIT {
     }
 
     @Test
-    void identical_requests_through_both_doors_at_once_are_one_refund() throws Exception {
+    void concurrent_http_and_workflow_requests_create_one_refund() throws Exception {
         String caller = stack.caller().caller();
         IntakeClient http =
                 new IntakeClient(stack.applicationUrl(), caller, stack.caller().secret());

@@ -42,7 +42,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void read_stops_the_resend_of_a_hidden_refund() {
+    void payment_read_prevents_resend_of_hidden_refund() {
         String key = "hidden";
         asked(key, "webhook_never", "answer_500 times=1", "hide");
         shop.await("the stop", key, () -> shop.rejectedCalls(key).contains("send refunds_unexplained"));
@@ -55,7 +55,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_refund_that_a_webhook_told_of_is_not_sent_again_while_lookups_do_not_show_it() {
+    void webhook_prevents_resend_while_lookups_find_nothing() {
         asked("told", "webhook_first", "cut_response times=1", "hide");
         shop.awaitAttempt("told", "reconcile not_found");
 
@@ -68,7 +68,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_refund_that_is_never_shown_and_whose_key_is_forgotten_goes_to_a_person_where_a_webhook_told_of_it() {
+    void refund_known_only_from_webhook_needs_review() {
         asked("never-shown", "webhook_first", "cut_response times=1", "hide", "forget_key");
         shop.awaitAttempt("never-shown", "reconcile not_found");
 
@@ -79,7 +79,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_lookup_that_was_one_too_many_says_nothing_about_the_send_before_it() {
+    void rate_limited_lookup_does_not_cause_resend() {
         asked("asked-much", "webhook_never", "cut_response times=1", "answer_429 on=lookup times=1");
 
         succeeds("asked-much");
@@ -89,7 +89,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_response_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
+    void response_with_different_amount_needs_review() {
         asked("amount", "webhook_never", "wrong_amount by_minor=-500", "wrong_amount on=lookup by_minor=-500");
 
         isReviewed("amount", "amount_mismatch", "REFUND 1 x 1500");
@@ -98,7 +98,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_lookup_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
+    void lookup_with_different_amount_needs_review() {
         asked("found-amount", "webhook_never", "cut_response times=1", "wrong_amount on=lookup by_minor=1");
         shop.awaitAttempt("found-amount", "reconcile mismatch");
 
@@ -112,7 +112,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_key_that_was_forgotten_after_the_response_was_cut_is_looked_up_before_it_could_be_sent_again() {
+    void lookup_prevents_resend_after_provider_forgets_key() {
         asked("forgotten", "webhook_never", "cut_response times=1", "forget_key");
 
         succeeds("forgotten");
@@ -122,7 +122,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_send_that_is_carried_out_after_it_was_sent_again_moves_nothing() {
+    void delayed_first_send_does_not_duplicate_resend() {
         asked("slow", "delay_before ms=60000 times=1");
         shop.awaitAttempt("slow", "send succeeded");
 
@@ -133,7 +133,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_pending_refund_whose_response_was_cut_and_that_fails_has_failed_and_moved_nothing() {
+    void pending_refund_fails_cleanly_after_lost_response() {
         asked("pends-cut", "webhook_never", "cut_response times=1", "pend");
         shop.awaitAttempt("pends-cut", "reconcile pending");
 
@@ -144,7 +144,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_webhook_that_overtakes_a_cut_response_and_comes_twice_is_one_piece_of_evidence_before_the_lookup() {
+    void early_duplicate_webhook_is_stored_once() {
         asked("twice", "webhook_twice", "webhook_first", "cut_response times=1");
 
         succeeds("twice");
@@ -154,7 +154,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_webhook_that_comes_when_the_refund_is_closed_changes_nothing() {
+    void webhook_for_finished_refund_changes_nothing() {
         asked("late", "webhook_held", "cut_response times=1");
         succeeds("late");
         assertThat(shop.evidence("late")).containsExactly("lookup succeeded");
@@ -167,7 +167,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_success_that_bounces_is_looked_up_and_opens_the_payments_balance_again() {
+    void returned_refund_restores_refundable_balance() {
         asked("bounces", "cut_response times=1");
         succeeds("bounces");
 
@@ -196,7 +196,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_review_ends_without_a_person_once_the_provider_tells_the_requested_amount() {
+    void review_ends_automatically_when_provider_confirms_requested_amount() {
         asked("reopened", "webhook_held", "wrong_amount by_minor=1", "wrong_amount on=lookup by_minor=1");
         shop.awaitState("reopened", "manual_review");
 

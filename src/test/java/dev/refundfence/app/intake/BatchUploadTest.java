@@ -21,7 +21,7 @@ class BatchUploadTest {
     private final String file = "operation_key,payment_id,amount,currency\n" + name + ",p,5,EUR\n";
 
     @Test
-    void file_above_the_limit_of_other_bodies_is_one_batch_however_often_it_is_uploaded() {
+    void repeated_upload_of_large_file_creates_one_batch() {
         String large = file + ("k".repeat(128) + ",p,5,EUR\n").repeat(600);
 
         Response first = IntakeClient.send(upload(large));
@@ -34,7 +34,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void export_is_one_batch_for_each_way_of_reading_it() {
+    void same_file_with_different_options_creates_new_batch() {
         String path = "/v1/batches?name=" + name + "&payment_id_column=Order&currency=EUR";
         String export = "Order\n" + name + "\n";
 
@@ -53,7 +53,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void body_that_was_not_signed_is_not_stored() {
+    void unsigned_body_is_not_stored() {
         Response changed = IntakeClient.send(upload(file).POST(BodyPublishers.ofString(file.replace(",5,", ",500,"))));
         Response added = IntakeClient.send(upload("").POST(BodyPublishers.ofString(file)));
 
@@ -62,7 +62,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void copy_of_a_signed_upload_is_rejected() {
+    void replayed_signed_upload_is_rejected() {
         HttpRequest.Builder request = upload(file);
         IntakeClient.send(request);
 
@@ -70,7 +70,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void damaged_file_stores_nothing_and_names_its_line() {
+    void damaged_file_is_rejected_with_line_number() {
         Response cutOff = IntakeClient.send(upload(file + "k,p,5,EUR\n".repeat(600) + "l,p"));
 
         assertThat(cutOff.brief()).isEqualTo("422 line_malformed");
@@ -82,7 +82,7 @@ class BatchUploadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"repeats\"", "\"may_be_paid\",\"\"", "null"})
-    void unknown_warning_is_rejected_with_the_valid_ones(String kinds) {
+    void unknown_warning_error_lists_valid_warnings(String kinds) {
         String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
 
         Response response = shop.post(path + "/start", null, "{\"digest\":\"x\",\"confirm\":[" + kinds + "]}");
@@ -93,7 +93,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void another_caller_neither_sees_nor_changes_it() {
+    void other_caller_cannot_read_or_change_batch() {
         String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
         IntakeClient other = fixture.as(IntakeFixture.OTHER);
 

@@ -35,7 +35,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void every_call_is_in_the_document_with_its_rejections_and_no_other() {
+    void documents_every_endpoint_and_its_errors() {
         List<String> documented = document.path("paths").properties().stream()
                 .flatMap(path -> path.getValue().propertyNames().stream()
                         .map(method -> method.toUpperCase(Locale.ROOT) + " " + path.getKey()))
@@ -47,7 +47,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void the_committed_document_is_the_one_that_is_served() throws IOException {
+    void committed_openapi_file_matches_served_document() throws IOException {
         Path home = Folders.home();
         String served = fixture.as(IntakeFixture.SHOP).get("/v3/api-docs").raw().body() + "\n";
         Files.writeString(home.resolve("src/target/openapi.json"), served);
@@ -58,7 +58,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void an_event_has_only_documented_fields_and_all_that_are_required() {
+    void event_fields_match_documented_schema() {
         IntakeClient shop = fixture.as(IntakeFixture.SHOP);
         shop.pay("pay-told", 100);
         shop.refund("refund-told", "pay-told", 100);
@@ -78,7 +78,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void every_call_rejects_an_unknown_query_parameter_by_name() {
+    void every_endpoint_rejects_unknown_query_parameter() {
         assertThat(served()).allSatisfy(call -> {
             String[] parts = call.replaceAll("[{}]", "").split(" ");
             Response response = IntakeClient.send(fixture.as(IntakeFixture.SHOP)
@@ -91,7 +91,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void a_browsers_preflight_request_is_allowed_nothing() throws Exception {
+    void cors_preflight_request_is_denied() throws Exception {
         HttpRequest preflight = HttpRequest.newBuilder(
                         URI.create(fixture.as(IntakeFixture.SHOP).url() + "/v1/refunds"))
                 .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
@@ -119,13 +119,13 @@ class CallersDocumentTest {
     }
 
     @Test
-    void query_of_the_list_is_described_as_it_is_sent() {
+    void documents_query_parameters_of_refund_list() {
         assertThat(document.at("/paths/~1v1~1refunds/get/parameters").findValuesAsString("name"))
                 .contains("state", "payment_id", "provider", "limit", "cursor");
     }
 
     @Test
-    void examples_are_taken_and_answered_as_documented() {
+    void documented_examples_return_documented_responses() {
         IntakeClient shop = fixture.as(IntakeFixture.SHOP);
         Response payment = shop.put("/v1/payments/pay-1001", example("PaymentBody"));
         Response refund = shop.post("/v1/refunds", "refund-7731", example("RefundBody"));

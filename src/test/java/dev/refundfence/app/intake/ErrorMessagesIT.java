@@ -43,7 +43,7 @@ class ErrorMessagesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
-    void one_cent_too_much_names_what_is_left(String provider) throws InterruptedException {
+    void excessive_amount_error_shows_refundable_balance(String provider) throws InterruptedException {
         Purchase order = Purchase.at(provider, 6_200);
 
         Response rejected = order.request("too-much", 6_201);
@@ -62,7 +62,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void workflow_result_names_what_is_left() throws TimeoutException {
+    void workflow_result_shows_refundable_balance() throws TimeoutException {
         Purchase order = Purchase.at("stripe", 6_200);
 
         Map<String, Object> result = runWorkflow(order, 6_201);
@@ -74,7 +74,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void desk_names_what_is_left() {
+    void desk_error_shows_refundable_balance() {
         Purchase order = Purchase.at("stripe", 6_200);
         order.request("too-much", 6_201);
         DeskClient desk =
@@ -86,14 +86,15 @@ class ErrorMessagesIT {
 
         assertThat(desk.open("/desk/payment/refund" + payment + "&key=" + key + "&amount=62.01")
                         .text())
-                .containsPattern("You entered \\D{0,4}62.01.*, but only \\D{0,4}62.00");
+                .containsPattern(
+                        "You entered \\D{0,4}62.01.*, but the payment’s refundable balance is only \\D{0,4}62.00");
         assertThat(desk.open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + order.key("too-much"))
                         .text())
-                .containsPattern("because only \\D{0,4}62.00");
+                .containsPattern("because the payment’s refundable balance was only \\D{0,4}62.00");
     }
 
     @Test
-    void reused_key_names_the_stored_refund() {
+    void reused_key_error_describes_existing_refund() {
         Purchase order = Purchase.at("stripe");
         order.ask("return", 1_500);
         SHOP.awaitState(order.key("return"), "succeeded");
@@ -131,7 +132,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void providers_id_is_resolved_only_for_its_owner() {
+    void provider_payment_id_resolves_only_for_its_owner() {
         Purchase order = Purchase.unregisteredAt("stripe");
         register("order-own-id", "stripe", order.id(), "EUR");
         var other = new IntakeClient(STACK.applicationUrl(), "cases", SharedStack.SECRET + "cases");
@@ -155,10 +156,10 @@ class ErrorMessagesIT {
             mollie | ord_1               | EUR | provider_payment_id must be
             paypal | PAYID-1             | EUR | provider_payment_id must be
             adyen  | order-1             | EUR | provider_payment_id must be
-            stripe | pi_1                | RUR | RUR is not money, or was withdrawn
+            stripe | pi_1                | RUR | RUR is not a payment currency, or was withdrawn
             stripe | pi_1                | EUT | ISO 4217
             """)
-    void wrong_registration_names_the_fix(String provider, String id, String currency, String fix) {
+    void registration_error_explains_how_to_fix_it(String provider, String id, String currency, String fix) {
         Response rejected = register("order-mistake", provider, id, currency);
 
         assertThat(rejected.status()).as("%s", rejected.body()).isIn(400, 422);
@@ -168,7 +169,7 @@ class ErrorMessagesIT {
     // Every server has the namespace temporal-system, and Refund Fence does not run there.
     @ParameterizedTest
     @ValueSource(strings = {"misspelled", "temporal-system"})
-    void wrong_namespace_is_named(String namespace) {
+    void error_identifies_wrong_namespace(String namespace) {
         assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
         WorkflowClient temporal = WorkflowClient.newInstance(
                 SHOP.temporal.getWorkflowServiceStubs(),
@@ -190,7 +191,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void wrong_url_is_named() {
+    void error_identifies_wrong_url() {
         var client = new HttpRefundClient(URI.create(API.url() + "/v1"), API.caller(), API.secret());
 
         assertThatThrownBy(() -> client.request(new NewRefund("lost", "order-1", new Money(1_500, "EUR"))))

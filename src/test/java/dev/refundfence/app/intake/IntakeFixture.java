@@ -15,7 +15,7 @@ import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.report.FirstAnswers;
+import dev.refundfence.engine.report.AwaitedRefunds;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.provider.ProviderGateway;
@@ -110,9 +110,9 @@ final class IntakeFixture implements AutoCloseable {
         beans.registerBean("transactions", Transactions.class, () -> transactions);
         beans.registerBean("taskWatch", TaskWatch.class, () -> new TaskWatch(System::nanoTime));
         beans.registerBean(
-                "firstAnswers",
-                FirstAnswers.class,
-                () -> new FirstAnswers(
+                "awaitedRefunds",
+                AwaitedRefunds.class,
+                () -> new AwaitedRefunds(
                         new Transactions(beans.getBean(RequestPools.class).reads()), () -> null));
         beans.registerBean("providers", Providers.class, () -> new Providers(Map.of("ledger", ledger())));
         beans.registerBean(

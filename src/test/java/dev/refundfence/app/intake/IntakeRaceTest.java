@@ -36,7 +36,7 @@ class IntakeRaceTest {
     }
 
     @Test
-    void of_two_refunds_that_do_not_fit_together_one_is_accepted_each_time() {
+    void concurrent_refunds_cannot_exceed_refundable_balance() {
         IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::twoThatDoNotFit);
     }
 
@@ -50,7 +50,7 @@ class IntakeRaceTest {
     }
 
     @Test
-    void equal_parts_with_keys_of_their_own_are_as_many_refunds_each_time() {
+    void equal_refunds_with_different_keys_are_all_accepted() {
         IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::equalParts);
     }
 
@@ -64,7 +64,7 @@ class IntakeRaceTest {
     }
 
     @Test
-    void of_many_identical_requests_one_is_accepted_and_the_others_are_replayed() {
+    void identical_concurrent_requests_create_one_refund() {
         shop.pay("one", 100);
 
         Supplier<IntakeClient.Response> request = () -> shop.refund("one", "one", 60);
@@ -78,7 +78,7 @@ class IntakeRaceTest {
     }
 
     @Test
-    void of_refunds_that_many_ask_for_and_take_back_none_is_lost_to_a_deadlock() {
+    void concurrent_requests_and_cancels_survive_deadlocks() {
         IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::askAndCancel);
     }
 
@@ -103,7 +103,7 @@ class IntakeRaceTest {
     @Test
     @Tag("long")
     @Tag("files")
-    void races_end_the_same_in_many_more_rounds() {
+    void race_results_hold_over_many_rounds() {
         for (int round = ROUNDS; round < Integer.getInteger("intake.rounds", 100); round++) {
             twoThatDoNotFit(round);
             equalParts(round);
@@ -112,7 +112,7 @@ class IntakeRaceTest {
     }
 
     @Test
-    void caller_who_gets_no_connection_is_told_so_and_may_ask_again() throws SQLException {
+    void request_is_retryable_when_connection_pool_is_exhausted() throws SQLException {
         shop.pay("full", 100);
         List<Connection> held = new ArrayList<>();
         try {

@@ -50,7 +50,7 @@ class IntakeTest {
     }
 
     @Test
-    void refund_is_accepted_once_and_answered_for_ever() {
+    void repeated_request_returns_existing_refund() {
         shop.pay(pay, 4500);
 
         Response first = shop.refund(name, pay, 1500);
@@ -71,7 +71,7 @@ class IntakeTest {
     }
 
     @Test
-    void answer_to_a_new_refund_is_what_a_get_shows_without_its_place_in_the_queue() {
+    void create_response_matches_get_except_queue_position() {
         shop.pay(pay, 100);
         Response created = shop.refund(name, pay, 60);
 
@@ -83,7 +83,7 @@ class IntakeTest {
     }
 
     @Test
-    void fields_outside_the_identity_do_not_make_another_refund() {
+    void retry_with_different_optional_fields_returns_same_refund() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
 
@@ -95,7 +95,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void first_request_decides_whether_a_refund_is_bulk(boolean bulk) {
+    void retry_does_not_change_bulk_flag(boolean bulk) {
         shop.pay(pay, 100);
         String body = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"bulk\":%s}";
 
@@ -109,7 +109,7 @@ class IntakeTest {
     }
 
     @Test
-    void key_that_was_used_for_another_refund_is_a_conflict_that_is_counted() {
+    void reusing_key_for_different_refund_is_conflict() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
 
@@ -120,7 +120,7 @@ class IntakeTest {
     }
 
     @Test
-    void rejection_by_circumstance_stays_whatever_is_left_by_then() {
+    void rejected_refund_stays_rejected_after_balance_increases() {
         shop.pay(pay, 100);
         shop.refund(name + "-a", pay, 60);
         assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("422 exceeds_refundable");
@@ -139,7 +139,7 @@ class IntakeTest {
                 "'amount_minor':60,'currency':'dollars','reason':'Miller'",
                 "'amount_minor':60,'currency':'TWD','metadata':{'Miller':1}"
             })
-    void malformed_request_is_recorded_without_its_text(String fields) {
+    void malformed_request_is_recorded_without_its_content(String fields) {
         String body = ("{'payment_id':'" + pay + "'," + fields + "}").replace('\'', '"');
 
         assertThat(shop.post("/v1/refunds", name, body).brief()).isEqualTo("400 body_invalid");
@@ -158,7 +158,7 @@ class IntakeTest {
     }
 
     @Test
-    void rejected_request_leaves_its_key_free() {
+    void invalid_request_does_not_use_up_operation_key() {
         assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("422 payment_unknown");
         shop.pay(pay, 100);
 
@@ -166,7 +166,7 @@ class IntakeTest {
     }
 
     @Test
-    void disputed_payment_holds_its_refunds_until_the_dispute_is_over() {
+    void refunds_are_held_until_dispute_closes() {
         shop.pay(pay, 100);
         shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}");
         assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason"))
@@ -179,7 +179,7 @@ class IntakeTest {
     }
 
     @Test
-    void lost_amount_of_null_does_not_lose_the_whole_payment() {
+    void rejects_dispute_with_null_lost_amount() {
         shop.pay(pay, 100);
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp-1\",\"lost_minor\":null}";
 
@@ -190,7 +190,7 @@ class IntakeTest {
     }
 
     @Test
-    void payment_is_registered_once_and_can_only_grow() {
+    void registering_payment_again_can_only_increase_amount() {
         assertThat(shop.pay(pay, 100).status()).isEqualTo(201);
         assertThat(shop.pay(pay, 100).status()).isEqualTo(200);
         assertThat(shop.pay(pay, 101).body().path("captured_minor").asLong()).isEqualTo(101);
@@ -206,7 +206,7 @@ class IntakeTest {
     }
 
     @Test
-    void payment_stays_registered_when_its_provider_is_not_configured_any_more() {
+    void payment_stays_registered_after_provider_is_removed() {
         shop.pay(pay, 100);
         fixture.sql
                 .sql("UPDATE payments SET provider = 'former' WHERE payment_id = ?")
@@ -221,7 +221,7 @@ class IntakeTest {
 
     /** Each would have its own balance, and together they could refund more than was captured. */
     @Test
-    void payment_of_the_provider_has_one_id_of_its_caller() {
+    void provider_payment_cannot_be_registered_under_two_ids() {
         shop.pay(pay, 100);
         String same = IntakeClient.paymentBody("w/" + pay, 100);
 
@@ -245,7 +245,7 @@ class IntakeTest {
                 "}|,'colour':'red'}|400 body_invalid",
                 "'provider':'ledger',||400 body_invalid",
             })
-    void malformed_payment_is_rejected_by_name(String part, String instead, String answer) {
+    void malformed_payment_error_identifies_field(String part, String instead, String answer) {
         String body = IntakeClient.paymentBody("w/1", 100)
                 .replace('"', '\'')
                 .replace(part, instead == null ? "" : instead)
@@ -255,7 +255,7 @@ class IntakeTest {
     }
 
     @Test
-    void caller_sees_its_own_refunds_and_nobody_elses() {
+    void caller_sees_only_its_own_refunds() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
         IntakeClient other = fixture.as(IntakeFixture.OTHER);
@@ -276,7 +276,7 @@ class IntakeTest {
     }
 
     @Test
-    void list_goes_on_where_the_page_before_ended() {
+    void next_page_continues_after_previous_page() {
         shop.pay(pay, 100);
         List.of("a", "b", "c").forEach(end -> shop.refund(name + end, pay, 10));
 
@@ -298,7 +298,7 @@ class IntakeTest {
         "created_from=2020-06-14&created_before=2020-06-16, b a",
         "created_from=2020-06-15T08:00:01%2B08:00, c"
     })
-    void list_is_limited_to_a_period_that_includes_its_start_and_not_its_end(String period, String expected) {
+    void date_filter_includes_start_and_excludes_end(String period, String expected) {
         shop.pay(pay, 100);
         Map.of("a", "2020-06-14 23:59:59", "b", "2020-06-15", "c", "2020-06-16").forEach((end, time) -> {
             shop.refund(name + end, pay, 10);
@@ -316,7 +316,7 @@ class IntakeTest {
     }
 
     @Test
-    void location_of_a_201_shows_what_was_created() {
+    void location_header_points_to_created_resource() {
         Response payment = shop.pay(pay, 100);
         Response refund = shop.refund(name + ":a@b", pay, 10);
 
@@ -325,7 +325,7 @@ class IntakeTest {
     }
 
     @Test
-    void refund_is_found_by_the_providers_id_and_only_by_its_owner() {
+    void only_owner_finds_refund_by_provider_refund_id() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 1);
         shop.refund(name + "b", pay, 1);
@@ -344,12 +344,12 @@ class IntakeTest {
     @CsvSource({"limit=0", "limit=501", "limit=x", "cursor=x", "state=open", "state=", "batch_id=", "payment_id=a%20b"})
     @CsvSource({"status=failed", "paymentId=a", "state%5B0%5D=ready", "provider_refund_id=a&provider_refund_id=b"})
     @CsvSource({"created_from=yesterday", "created_from=2026-02-30", "created_before=%2B999999999-01-01"})
-    void parameter_that_cannot_be_is_rejected(String query) {
+    void invalid_parameter_is_rejected(String query) {
         assertThat(shop.get("/v1/refunds?" + query).brief()).isEqualTo("400 parameter_invalid");
     }
 
     @Test
-    void refund_that_was_never_sent_is_taken_back_as_often_as_asked() {
+    void cancelling_unsent_refund_is_idempotent() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
 
@@ -363,7 +363,7 @@ class IntakeTest {
     }
 
     @Test
-    void request_after_its_cancel_is_cancelled() {
+    void cancel_arriving_before_request_cancels_refund() {
         shop.pay(pay, 100);
         String cancel = "/v1/refunds/" + name + "/cancel";
 
@@ -383,7 +383,7 @@ class IntakeTest {
     }
 
     @Test
-    void refund_that_somebody_holds_or_that_was_sent_is_not_taken_back() {
+    void claimed_or_sent_refund_cannot_be_cancelled() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
         Transactions transactions = fixture.bean("transactions", Transactions.class);
@@ -403,7 +403,7 @@ class IntakeTest {
     }
 
     @Test
-    void caller_that_calls_too_often_waits_and_holds_up_nobody_else() {
+    void rate_limited_caller_does_not_block_other_callers() {
         IntakeClient slow = fixture.as(IntakeFixture.SLOW);
         slow.get("/v1/refunds");
         slow.get("/v1/refunds");
@@ -416,7 +416,7 @@ class IntakeTest {
     }
 
     @Test
-    void caller_that_calls_too_often_costs_the_others_no_write_of_the_database() {
+    void rate_limited_request_causes_no_database_write() {
         IntakeClient slow = fixture.as(IntakeFixture.SLOW);
         long before = fixture.count("SELECT COUNT(*) FROM request_nonces WHERE caller = 'slow-shop'");
 
@@ -430,7 +430,7 @@ class IntakeTest {
     }
 
     @Test
-    void payment_is_found_by_its_own_name_and_not_by_one_that_looks_like_it() {
+    void payment_lookup_requires_exact_id() {
         shop.pay(pay, 100);
 
         assertThat(shop.get("/v1/payments/" + pay + "%20").brief()).isEqualTo("404 not_found");
@@ -449,7 +449,7 @@ class IntakeTest {
     }
 
     @Test
-    void read_stores_no_nonce_and_is_still_not_answered_twice() {
+    void replayed_get_is_rejected_without_storing_nonce() {
         HttpRequest.Builder request = shop.signed("GET", "/v1/refunds/" + name, null, "");
 
         assertThat(IntakeClient.send(request).brief()).isEqualTo("404 not_found");
@@ -464,7 +464,7 @@ class IntakeTest {
         "/v1/refunds, {, body_invalid",
         "/v1/refunds?a=1, {}, parameter_invalid"
     })
-    void invalid_refund_request_uses_up_its_nonce_too(String path, String body, String code) {
+    void invalid_refund_request_consumes_its_nonce(String path, String body, String code) {
         HttpRequest.Builder request =
                 shop.signed("POST", path, name, body).setHeader("Content-Type", "application/json");
 
@@ -473,7 +473,7 @@ class IntakeTest {
     }
 
     @Test
-    void handler_without_a_rule_is_denied_to_a_caller() throws NoSuchMethodException {
+    void endpoint_without_access_rule_is_denied() throws NoSuchMethodException {
         var mappings = fixture.bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
         var mapping = RequestMappingInfo.paths("/v1/new")
                 .options(mappings.getBuilderConfiguration())
@@ -487,7 +487,7 @@ class IntakeTest {
     }
 
     @Test
-    void request_that_is_played_again_is_rejected_and_one_that_is_signed_again_is_answered() {
+    void replayed_request_is_rejected_unless_signed_again() {
         shop.pay(pay, 100);
         HttpRequest.Builder request = shop.signed("POST", "/v1/refunds", name, IntakeClient.refundBody(pay, 60, "TWD"));
 
@@ -498,7 +498,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a%2Fb", "a%5Cb", "%00", "%FF", "a?state[0]=ready", "a?state%00=ready"})
-    void address_that_the_container_itself_rejects_is_a_problem_like_any_other(String path) {
+    void url_rejected_by_server_gets_standard_error_body(String path) {
         Response response = shop.get("/v1/refunds/" + path);
 
         assertThat(response.brief()).isEqualTo("400 request_invalid");
@@ -507,7 +507,7 @@ class IntakeTest {
     }
 
     @Test
-    void checks_come_in_the_documented_order() {
+    void request_checks_run_in_documented_order() {
         IntakeClient stranger = new IntakeClient(shop.url(), "stranger", shop.secret());
         String large = "x".repeat(70_000);
 

@@ -125,7 +125,7 @@ final class MovingShop implements AutoCloseable {
                         .params(CALLER, "%" + idPrefix + "%")
                         .query(String.class)
                         .list())
-                .isSubsetOf("outside.booked");
+                .isSubsetOf("external.recorded");
     }
 
     /** Steps 3 and 4 of the guide. */

@@ -103,7 +103,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void after_the_change_each_customer_is_paid_once_and_the_shops_books_equal_stripes() throws IOException {
+    void migrated_shop_refunds_once_and_matches_stripe() throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();
 
@@ -165,7 +165,7 @@ class ReplaceStripeCallIT {
         "confirm_succeeded, false, 1, succeeded",
         "confirm_succeeded, true,  1, succeeded"
     })
-    void books_equal_stripes_after_a_duplicate_review(
+    void shop_records_match_stripe_after_duplicate_review(
             String resolution, boolean isShopsWebhookLate, int payouts, String state) throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();
@@ -211,7 +211,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void a_past_refund_that_is_loaded_with_its_key_is_neither_paid_nor_booked_again() throws IOException {
+    void imported_refund_is_not_paid_or_recorded_again() throws IOException {
         open(SmallShop.blocks("idempotency_key=").replace("def refund_return", "def old_refund_return") + codeAfter());
         String payment = payment("a repeat of a refund from before the change");
         String id = shop.call("old_refund_return", 17, payment, OWED, "eur")
@@ -234,7 +234,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void before_the_change_the_same_clicks_pay_twice() throws IOException {
+    void direct_stripe_calls_refund_twice_on_repeated_clicks() throws IOException {
         open(SmallShop.blocks("def fence", "def save", "amount=cents)", "idempotency_key=")
                 + webhookThatSkipsNothing());
 
@@ -250,7 +250,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void a_webhook_that_skips_nothing_books_our_refund_twice() throws IOException {
+    void unfiltered_webhook_handler_records_refund_twice() throws IOException {
         open(codeAfter() + webhookThatSkipsNothing());
         String payment = payment("our response is lost");
         // Here Stripe's webhook comes last.

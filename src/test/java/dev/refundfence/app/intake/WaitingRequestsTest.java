@@ -7,7 +7,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.report.FirstAnswers;
+import dev.refundfence.engine.report.AwaitedRefunds;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.services.Waits;
 import java.sql.Connection;
@@ -42,7 +42,7 @@ class WaitingRequestsTest {
     private final AtomicInteger connections = new AtomicInteger();
 
     @Test
-    void a_request_and_more_repeats_than_its_caller_may_have_in_progress_all_get_the_answer() {
+    void duplicate_requests_beyond_concurrency_limit_all_get_result() {
         shop.pay(key, 100);
         WaitingRequests waiting = fixture.bean("dev.refundfence.app.intake.WaitingRequests", WaitingRequests.class);
         CompletableFuture<Response> first = inBackground(() -> request("wait=100000"));
@@ -64,7 +64,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void a_time_out_answers_accepted_and_a_malformed_preference_is_ignored() {
+    void timeout_returns_accepted_and_malformed_prefer_is_ignored() {
         shop.pay(key, 100);
 
         assertThat(summary(request("wait=1"))).isEqualTo("201 ready  wait=1");
@@ -72,7 +72,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void a_held_refund_is_answered_without_its_provider() {
+    void held_refund_responds_without_waiting_for_provider() {
         shop.pay(key, 100);
         shop.post("/v1/payments/" + key + "/dispute", null, "{\"disputed\":true}");
 
@@ -80,7 +80,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void one_poll_serves_all_waiters_and_a_failure_of_the_database_ends_their_waits() {
+    void waiters_share_one_poll_and_stop_on_database_failure() {
         try (WaitingRequests waiting = withoutDatabase(2)) {
             waiting.poll();
             assertThat(connections).as("while nobody waits").hasValue(0);
@@ -96,7 +96,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void a_request_beyond_the_limit_does_not_wait_and_a_shutdown_ends_every_wait() {
+    void request_limit_and_shutdown_both_end_waiting() {
         WaitingRequests waiting = withoutDatabase(1);
         var only = inBackground(() -> waiting.await(refund, LONG));
         Waits.await().until(() -> waiting.count() == 1);
@@ -123,7 +123,7 @@ class WaitingRequestsTest {
             ",,                               | 0
                                               | 0
             """)
-    void the_header_is_read_as_rfc_7240_says(String prefer, long seconds) {
+    void parses_prefer_header_per_rfc_7240(String prefer, long seconds) {
         assertThat(WaitPreference.parse(prefer)).hasSeconds(seconds);
     }
 
@@ -137,7 +137,7 @@ class WaitingRequestsTest {
             }
         };
         return new WaitingRequests(
-                new FirstAnswers(new Transactions(broken), () -> null),
+                new AwaitedRefunds(new Transactions(broken), () -> null),
                 LONG,
                 maxWaiters,
                 new TaskWatch(System::nanoTime));

@@ -67,7 +67,7 @@ class BulkheadIT {
     }
 
     @Test
-    void a_caller_with_many_disputes_of_one_payment_leaves_connections_to_the_others() throws SQLException {
+    void dispute_flood_does_not_exhaust_connection_pool() throws SQLException {
         IntakeClient greedy = client("disputes");
         greedy.pay("contested", 100);
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"cb-%d\",\"lost_minor\":1}";
@@ -88,7 +88,7 @@ class BulkheadIT {
     }
 
     @Test
-    void a_provider_with_many_webhooks_leaves_connections_to_the_others() throws SQLException {
+    void webhook_flood_does_not_exhaust_connection_pool() throws SQLException {
         SHOP.register(
                 "hooked", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_hooked"), new Money(100, "EUR"));
         String event = """
@@ -106,7 +106,7 @@ class BulkheadIT {
     }
 
     @Test
-    void a_viewer_with_many_statements_at_api_and_desk_leaves_connections_to_the_others() throws SQLException {
+    void statement_request_flood_does_not_exhaust_connection_pool() throws SQLException {
         String password = RawRequest.password(SharedStack.VIEWER);
         String session = RawRequest.session(URL, SharedStack.VIEWER);
         String colleague = RawRequest.session(URL, STACK.operators().first());
@@ -124,7 +124,7 @@ class BulkheadIT {
                             .startsWith("HTTP/1.1 200");
                 });
 
-        assertThat(responses).allMatch(response -> response.contains("no settlement file 999999"));
+        assertThat(responses).allMatch(response -> response.contains("no such settlement file: 999999"));
     }
 
     /** {@code waiter}: a LIKE pattern for the statements that wait for it. */

@@ -27,7 +27,7 @@ class BusyPaymentIT {
     private final IntakeClient http = new IntakeClient(stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void cancel_works_after_requests_about_another_payment_ran_into_the_lock_time_out() throws SQLException {
+    void cancel_works_after_lock_timeouts_on_another_payment() throws SQLException {
         try (Shop shop = Shop.at(stack, CALLER)) {
             shop.capture("pay-busy", 900, "TWD");
             shop.capture("pay-free", 900, "TWD");

@@ -105,7 +105,7 @@ class ManyWaitingRequestsIT {
     }
 
     @Test
-    void other_requests_are_served_while_many_wait_and_a_shutdown_answers_accepted() {
+    void waiting_requests_block_neither_other_requests_nor_shutdown() {
         // The first round only warms the application up.
         serveOthers();
         Map<String, String> alone = serveOthers();

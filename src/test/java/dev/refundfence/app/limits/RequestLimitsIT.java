@@ -48,20 +48,20 @@ class RequestLimitsIT {
         "GET /v1/refunds,           Signature-Input",
         "GET /desk/login,           Accept-Language"
     })
-    void a_long_header_is_rejected_by_name(String call, String name) {
+    void oversized_header_error_identifies_header(String call, String name) {
         assertThat(RawRequest.call(URL, call, name + ": t=1" + ",a=0".repeat(1_950)))
                 .startsWith("HTTP/1.1 400")
-                .containsIgnoringCase("the header " + name + " may have at most 2048 characters");
+                .containsIgnoringCase("the header " + name + " must have at most 2048 characters");
     }
 
     @Test
-    void many_languages_are_no_error() {
+    void long_accept_language_header_is_accepted() {
         assertThat(RawRequest.call(URL, "GET /desk/login", "Accept-Language: de,fr,it,es,pt,nl,da,sv,fi,pl,cs,en"))
                 .startsWith("HTTP/1.1 200");
     }
 
     @Test
-    void the_lines_of_a_repeated_header_count_together_and_the_ledger_has_the_same_limit() {
+    void repeated_headers_count_toward_one_size_limit() {
         String half = "Signature: " + "a".repeat(1_024);
 
         assertThat(RawRequest.call(STACK.ledger().url(), "GET /ledger/v1/debits/x/refunds", half, half))
@@ -75,7 +75,7 @@ class RequestLimitsIT {
         "Authorization: Negotiate Y,              30000, 66000",
         "Referer: http://127.0.0.1/desk/find?q=,  4000,  8192"
     })
-    void what_a_browser_or_proxy_adds_may_be_longer_but_is_bounded_too(String header, int allowed, int tooLong) {
+    void browser_and_proxy_headers_have_higher_size_limit(String header, int allowed, int tooLong) {
         assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(allowed)))
                 .startsWith("HTTP/1.1 200");
         assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(tooLong)))
@@ -90,7 +90,7 @@ class RequestLimitsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"POST /desk/reconciliation/file", "POST /desk/batches/upload"})
-    void a_viewers_upload_is_rejected_before_it_is_read(String call) {
+    void viewer_upload_is_rejected_before_reading_body(String call) {
         String session = RawRequest.session(URL, SharedStack.VIEWER);
 
         assertThat(begin(call, session, "Content-Type: multipart/form-data; boundary=b", UNFINISHED)
@@ -100,7 +100,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void a_file_that_is_too_large_is_rejected_before_it_is_read() {
+    void oversized_file_is_rejected_before_reading_body() {
         String session = RawRequest.session(URL, ANN);
         String form = "Content-Type: multipart/form-data; boundary=b";
 
@@ -110,7 +110,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void a_viewers_upload_to_the_api_is_rejected_before_it_is_read() {
+    void viewer_api_upload_is_rejected_before_reading_body() {
         String viewer = RawRequest.password(SharedStack.VIEWER);
 
         assertThat(begin("POST /operator/v1/settlements/ledger", viewer, "Content-Type: text/csv", UNFINISHED)
@@ -119,7 +119,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void an_operators_eleventh_write_is_rejected_at_api_and_desk_and_nothing_else_is() {
+    void operators_eleventh_concurrent_write_is_rejected() {
         String session = RawRequest.session(URL, ANN);
         String password = RawRequest.password(ANN);
         List<RawRequest> api = eleven(() -> begin(REDRIVE, password, JSON, UNFINISHED));
@@ -131,10 +131,8 @@ class RequestLimitsIT {
         assertThat(firstAnswer(api))
                 .startsWith("HTTP/1.1 429")
                 .contains(
-                        "Retry-After: 1",
-                        "too_many_concurrent_requests",
-                        "already has 10 requests that write in progress");
-        assertThat(firstAnswer(desk)).startsWith("HTTP/1.1 429").contains("<h1", "Nothing was done");
+                        "Retry-After: 1", "too_many_concurrent_requests", "already has 10 write requests in progress");
+        assertThat(firstAnswer(desk)).startsWith("HTTP/1.1 429").contains("<h1", "The request was not processed");
         assertThat(RawRequest.call(URL, "GET /desk", session)).startsWith("HTTP/1.1 200");
         assertThat(chooseZone(RawRequest.session(URL, SharedStack.VIEWER))).startsWith("HTTP/1.1 30");
 
@@ -143,7 +141,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void the_cookie_of_an_ended_session_does_not_occupy_its_operators_share() {
+    void ended_session_does_not_consume_operators_request_limit() {
         String ended = RawRequest.session(URL, ANN);
         RawRequest.submit(URL, "/desk/logout", ended, "");
         String current = RawRequest.session(URL, ANN);

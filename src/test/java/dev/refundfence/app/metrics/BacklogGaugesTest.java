@@ -50,7 +50,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void open_refunds_are_counted_by_their_state_and_the_oldest_tells_its_age() {
+    void reports_open_refunds_by_state_and_oldest_age() {
         scene.change(scene.accepted(), "created_at = created_at - INTERVAL 10 MINUTE");
         scene.accepted();
         scene.change(scene.sending().jobId(), "created_at = created_at - INTERVAL 5 MINUTE");
@@ -69,7 +69,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void refresh_keeps_a_gauge_registered_so_that_a_concurrent_scrape_sees_it_once() {
+    void concurrent_scrape_sees_gauge_once_during_refresh() {
         scene.accepted();
         gauges.refresh();
         Gauge ready =
@@ -93,7 +93,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void reviews_are_counted_by_the_reasons_that_the_desk_shows() {
+    void counts_reviews_by_reason_shown_in_desk() {
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.AMOUNT_MISMATCH);
@@ -122,7 +122,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void a_lowered_rate_is_shown_as_a_share_of_the_limit() {
+    void reports_lowered_rate_as_fraction_of_limit() {
         scene.sql
                 .sql("INSERT INTO provider_controls (provider, changed_by, changed_at, slowed_until)"
                         + " VALUES ('ledger', 'test', '1970-01-01', UTC_TIMESTAMP(6) + INTERVAL 3 MINUTE)")
@@ -134,7 +134,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void unpaid_lines_of_batches_are_added_up() {
+    void reports_total_of_unpaid_batch_lines() {
         scene.sql.sql("""
                 INSERT INTO batches (caller, name, header, format, state, totals, needs_approval, created_at, changed_by, changed_at,
                     ended_at, unhandled_lines)
@@ -147,7 +147,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void orphans_dead_events_and_pauses_are_shown() {
+    void reports_unmatched_events_undeliverable_events_and_pauses() {
         scene.accepted();
         new EvidenceInbox(scene.transactions)
                 .store(
@@ -183,6 +183,6 @@ class BacklogGaugesTest {
         assertThat(value("refund.database.up")).isZero();
         assertThat(scene.registry.find("refund.jobs.open").gauges()).isEmpty();
         assertThat(scene.registry.find("refund.oldest.open.age").gauges()).isEmpty();
-        assertThat(scene.count("refund.requests", "answer", "accepted")).isEqualTo(1);
+        assertThat(scene.count("refund.requests", "result", "accepted")).isEqualTo(1);
     }
 }

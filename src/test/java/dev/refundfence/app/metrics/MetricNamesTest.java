@@ -55,7 +55,7 @@ class MetricNamesTest {
 
     private static final List<MetricEvent> EVERYTHING = List.of(
             new MetricEvent.RefundRequested(new IntakeResult.Conflict("a")),
-            new MetricEvent.ClaimRequested(new ClaimResult(ClaimResult.Result.NOT_FOUND, null, null, null)),
+            new MetricEvent.ClaimRequested(new ClaimResult(ClaimResult.Status.NOT_FOUND, null, null, null)),
             new MetricEvent.ProviderCallRequested(new BeginCallResult.Rejected(StopReason.LOOK_UP_FIRST)),
             new MetricEvent.ResultWriteRequested(WriteResult.SUPERSEDED),
             new MetricEvent.LateResponse(),
@@ -121,7 +121,7 @@ class MetricNamesTest {
     }
 
     @Test
-    void page_describes_every_metric_and_no_other() {
+    void metrics_page_lists_exactly_the_existing_metrics() {
         Set<String> there = REGISTRY.getMeters().stream()
                 .map(Meter::getId)
                 .map(Meter.Id::getName)
@@ -132,7 +132,7 @@ class MetricNamesTest {
     }
 
     @Test
-    void dashboard_rules_and_pages_name_series_that_prometheus_has() {
+    void dashboards_alerts_and_docs_use_existing_metrics() {
         Set<String> there = found(SERIES, REGISTRY.scrape());
         List<Path> speaking = List.of(
                 ALERTS,

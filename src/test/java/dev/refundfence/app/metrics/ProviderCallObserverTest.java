@@ -76,7 +76,7 @@ class ProviderCallObserverTest {
     }
 
     @Test
-    void call_is_timed_once_although_one_method_calls_another() {
+    void nested_provider_call_is_timed_once() {
         assertThat(gateway.send(null).outcome()).isEqualTo(new Succeeded("pr-1"));
         gateway.find("pr-1", new PaymentQuery("ledger", "default", "pay-1", new Money(1, "EUR"), null, null));
         gateway.readPayment(null, List::of);
@@ -89,7 +89,7 @@ class ProviderCallObserverTest {
     }
 
     @Test
-    void method_that_makes_no_request_is_not_timed() {
+    void method_without_provider_request_is_not_timed() {
         assertThat(gateway.account()).isEqualTo("default");
         assertThat(gateway.render(null, PaymentRead.NOT_READ)).isEqualTo("request");
 
@@ -97,7 +97,7 @@ class ProviderCallObserverTest {
     }
 
     @Test
-    void exception_is_passed_on_unchanged_and_its_call_is_counted() {
+    void failed_call_is_counted_and_exception_rethrown() {
         assertThatThrownBy(() -> gateway.findPayment("pay-1")).isInstanceOf(PaymentReadException.class);
         assertThatThrownBy(() -> gateway.findPayment("")).isInstanceOf(IllegalArgumentException.class);
 

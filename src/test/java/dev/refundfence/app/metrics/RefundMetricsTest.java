@@ -3,8 +3,8 @@ package dev.refundfence.app.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -31,20 +31,20 @@ class RefundMetricsTest {
     private final RefundScene scene = new RefundScene();
 
     @Test
-    void requests_are_counted_by_their_answers_and_repetitions_are_not() {
+    void counts_requests_by_result_excluding_repeats() {
         scene.payment("pay-1");
 
         scene.ask("r-1", "pay-1", 1500);
         scene.ask("r-1", "pay-1", 1500);
         scene.ask("r-1", "pay-1", 1501);
 
-        assertThat(scene.count("refund.requests", "answer", "accepted")).isEqualTo(1);
-        assertThat(scene.count("refund.requests", "answer", "operation_key_conflict"))
+        assertThat(scene.count("refund.requests", "result", "accepted")).isEqualTo(1);
+        assertThat(scene.count("refund.requests", "result", "operation_key_conflict"))
                 .isEqualTo(1);
     }
 
     @Test
-    void claim_is_counted_by_its_answer_and_a_takeover_on_its_own() {
+    void counts_claims_by_result_and_takeovers_separately() {
         Fence lost = scene.claimed(scene.accepted());
         scene.claim(lost.jobId());
         assertThat(scene.count("refund.takeovers")).isZero();
@@ -52,12 +52,12 @@ class RefundMetricsTest {
         scene.takenOver(lost);
 
         assertThat(scene.count("refund.takeovers")).isEqualTo(1);
-        assertThat(scene.count("refund.claims", "answer", "claimed")).isEqualTo(2);
-        assertThat(scene.count("refund.claims", "answer", "busy")).isEqualTo(1);
+        assertThat(scene.count("refund.claims", "result", "claimed")).isEqualTo(2);
+        assertThat(scene.count("refund.claims", "result", "busy")).isEqualTo(1);
     }
 
     @Test
-    void whatever_a_superseded_holder_tries_is_counted_as_blocked() {
+    void superseded_workers_actions_are_counted_as_blocked() {
         Fence lost = scene.sending();
         scene.takenOver(lost);
 
@@ -75,7 +75,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void holder_that_nobody_replaced_is_not_counted_as_blocked() {
+    void current_worker_is_not_counted_as_blocked() {
         Fence fence = scene.sending();
 
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -86,7 +86,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void changed_verdict_is_not_counted() {
+    void reschedule_that_completes_refund_is_not_counted_as_blocked() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
@@ -98,20 +98,20 @@ class RefundMetricsTest {
     }
 
     @Test
-    void stopped_send_is_counted_by_its_reason() {
+    void counts_stopped_sends_by_reason() {
         Fence first = scene.sending();
         scene.writes.force(
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());
-        assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+        assertThat(scene.begin(again, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.LOOK_UP_FIRST));
 
         assertThat(scene.count("refund.calls.rejected", "why", "look_up_first")).isEqualTo(1);
     }
 
     @Test
-    void evidence_is_counted_by_its_kind_and_whether_its_refund_is_known() {
+    void counts_observations_by_kind_and_match_status() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -129,7 +129,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void refund_is_timed_from_its_acceptance_to_its_end_and_counted_when_its_money_comes_back() {
+    void records_refund_duration_and_counts_returned_refunds() {
         Fence fence = scene.sending();
         scene.change(fence.jobId(), "created_at = created_at - INTERVAL 1 HOUR");
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -146,18 +146,18 @@ class RefundMetricsTest {
     }
 
     @Test
-    void rejection_at_acceptance_has_no_time_to_close() {
+    void refund_rejected_at_intake_records_no_duration() {
         scene.payment("pay-1");
 
         scene.ask("r-1", "pay-1", 2001);
 
-        assertThat(scene.count("refund.requests", "answer", "exceeds_refundable"))
+        assertThat(scene.count("refund.requests", "result", "exceeds_refundable"))
                 .isEqualTo(1);
         assertThat(scene.registry.find("refund.time.to.close").timer()).isNull();
     }
 
     @Test
-    void admission_is_counted_only_when_it_runs_out_unclaimed() {
+    void counts_dispatch_that_expires_before_worker_claims_it() {
         long job = scene.accepted();
         assertThat(scene.admissions.admitDueWork()).hasSize(1);
         assertThat(scene.count("refund.admissions.expired")).isZero();

@@ -32,7 +32,7 @@ class RunbookTest {
     private static final String PAGE = MetricNamesTest.read(MetricNamesTest.HOME.resolve("docs/how-to/runbook.md"));
 
     @Test
-    void every_alert_has_its_section_and_leads_there() {
+    void every_alert_links_to_its_runbook_section() {
         String rules = MetricNamesTest.read(MetricNamesTest.ALERTS);
         Set<String> alerts = found(ALERT, rules);
 
@@ -44,7 +44,7 @@ class RunbookTest {
     }
 
     @Test
-    void every_state_and_every_reason_of_a_review_has_its_row() {
+    void runbook_lists_every_state_and_review_reason() {
         Set<String> rows = found(FIRST_CELL, PAGE);
 
         assertThat(rows)
@@ -58,7 +58,7 @@ class RunbookTest {
     }
 
     @Test
-    void every_cause_of_a_stall_has_its_row() {
+    void runbook_lists_every_stall_cause() {
         assertThat(found(
                         FIRST_CELL,
                         PAGE.substring(PAGE.indexOf("### RefundsStalled"), PAGE.indexOf("### RefundsTooOld"))))
@@ -67,7 +67,7 @@ class RunbookTest {
     }
 
     @Test
-    void alerts_name_only_reasons_that_there_are_and_every_case_has_one() {
+    void alerts_cover_all_cases_and_use_existing_reasons() {
         List<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS)).stream()
                 .flatMap(either -> Stream.of(either.split("\\|")))
                 .toList();
@@ -83,7 +83,7 @@ class RunbookTest {
     }
 
     @Test
-    void every_query_asks_for_open_runs_by_attributes_that_there_are() {
+    void workflow_queries_use_existing_search_attributes() {
         List<String> queries =
                 QUERY.matcher(PAGE).results().map(match -> match.group()).toList();
 

@@ -37,7 +37,7 @@ class ApprovalIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void large_refunds_of_both_kinds_of_caller_wait_until_they_are_approved_rejected_or_cancelled() throws Exception {
+    void large_refunds_wait_for_approval_rejection_or_cancel() throws Exception {
         STRIPE.capture("pi_large", 90_000, "chf");
         shop.register(
                 "large", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));

@@ -70,7 +70,7 @@ class PasswordAuthenticatorTest implements TimeMeter {
 
     @ParameterizedTest
     @ValueSource(strings = {"ann", "bob", "robot", "nobody"})
-    void failure_takes_the_same_work_and_meets_the_same_limit_whether_the_name_exists_or_not(String name) {
+    void failed_login_does_not_reveal_whether_user_exists(String name) {
         for (int n = 0; n < PasswordAuthenticator.MAX_FAILURES_PER_NAME; n++) {
             assertThat(login(name, "wrong", "10.0.0." + n)).isEqualTo("401");
             assertThat(work.getAndSet(0)).isEqualTo(1 << 13);
@@ -80,7 +80,7 @@ class PasswordAuthenticatorTest implements TimeMeter {
     }
 
     @Test
-    void address_over_its_limit_cannot_test_a_guess_until_it_has_waited() {
+    void rate_limited_address_cannot_try_passwords() {
         String network = "2001:db8:0:0:0:0:0:";
         login("ann", "right", network + 1);
         for (int n = 0; n < PasswordAuthenticator.MAX_FAILURES_PER_ADDRESS; n++) {
@@ -94,7 +94,7 @@ class PasswordAuthenticatorTest implements TimeMeter {
     }
 
     @Test
-    void operator_at_work_costs_one_hash_and_is_not_locked_out_from_elsewhere() {
+    void guessing_from_other_addresses_does_not_lock_out_operator() {
         login("ann", "right", "10.0.0.1");
         assertThat(login("ann", "wrong", "10.0.0.1")).isEqualTo("401");
         IntStream.range(0, 50).forEach(n -> login("ann", "wrong", "10.1.0." + n));
@@ -106,7 +106,7 @@ class PasswordAuthenticatorTest implements TimeMeter {
     }
 
     @Test
-    void flood_from_many_addresses_gets_one_thread_and_a_short_queue() throws Exception {
+    void login_flood_uses_one_thread_and_bounded_queue() throws Exception {
         mayHash = new CompletableFuture<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var answers = new ExecutorCompletionService<String>(threads);

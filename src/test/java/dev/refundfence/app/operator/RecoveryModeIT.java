@@ -44,7 +44,7 @@ class RecoveryModeIT {
     }
 
     @Test
-    void health_names_the_cause_and_probes_stay_up() {
+    void health_reports_cause_while_probes_stay_up() {
         // No command, so that only the periodic check can tell the instance.
         new OperatorProbe(stack)
                 .owner()
@@ -66,7 +66,7 @@ class RecoveryModeIT {
     }
 
     @Test
-    void sends_and_cancels_wait_for_the_end() {
+    void sends_and_cancels_wait_until_recovery_ends() {
         shop.capture("pay-recovery", 900, "TWD");
         assertThat(refunds("recovery", "start", "--reason", "moving")).endsWith("exit 0");
         shop.refunds().request(new NewRefund("recovery-sent", "pay-recovery", new Money(300, "TWD")));
@@ -90,7 +90,7 @@ class RecoveryModeIT {
     @Test
     @Tag("long")
     @Tag("desk")
-    void approver_ends_it_in_a_browser() {
+    void approver_ends_recovery_mode_in_browser() {
         DeskBrowser.assumeInstalled();
         try (DeskBrowser ann =
                 DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first())) {

@@ -78,7 +78,7 @@ class SingleSignOnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "<html>", "[]", "{}"})
-    void malformed_description_is_not_asked_for_again_at_once(String description) {
+    void malformed_discovery_document_is_not_refetched_immediately(String description) {
         answers.put(DESCRIPTION, description);
 
         assertThatThrownBy(sso::registration).hasMessageStartingWith(UNAVAILABLE);
@@ -88,7 +88,7 @@ class SingleSignOnTest {
     }
 
     @Test
-    void description_of_another_issuer_is_not_used() {
+    void ignores_discovery_document_of_another_issuer() {
         answers.put(DESCRIPTION, description("https://other.example"));
 
         assertThatThrownBy(sso::registration).hasMessageStartingWith(UNAVAILABLE);
@@ -96,7 +96,7 @@ class SingleSignOnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "<html>", "{}"})
-    void unreadable_tokens_end_no_session(String tokens) {
+    void unreadable_token_response_does_not_end_session(String tokens) {
         answers.put("/token", tokens);
 
         assertThatThrownBy(() -> sso.refresh(OLD)).hasMessageStartingWith(UNAVAILABLE);
@@ -104,14 +104,14 @@ class SingleSignOnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"7", "\"garbage\""})
-    void what_is_no_id_token_vouches_for_nobody(String idToken) {
+    void rejects_malformed_id_token(String idToken) {
         answers.put("/token", tokens(idToken));
 
         assertThatThrownBy(() -> sso.refresh(OLD)).hasMessageStartingWith("credentials_invalid");
     }
 
     @Test
-    void signed_id_token_whose_issuer_is_no_address_is_a_problem() throws JOSEException {
+    void rejects_id_token_whose_issuer_is_not_url() throws JOSEException {
         ECKey key = newKey();
         answers.put("/keys", new JWKSet(key.toPublicJWK()).toString());
         answers.put("/token", tokens("\"" + signed(key, "no address") + "\""));
@@ -121,7 +121,7 @@ class SingleSignOnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"<html>", "{}"})
-    void unreadable_keys_are_not_the_fault_of_the_token(String keys) throws JOSEException {
+    void unreadable_signing_keys_do_not_invalidate_token(String keys) throws JOSEException {
         answers.put("/keys", keys);
         String token = signed(newKey(), issuer);
 
@@ -129,7 +129,7 @@ class SingleSignOnTest {
     }
 
     @Test
-    void unknown_key_is_still_rejected_when_the_keys_may_not_be_read_again() throws JOSEException {
+    void rejects_unknown_key_while_key_refresh_is_throttled() throws JOSEException {
         answers.put("/keys", new JWKSet(newKey().toPublicJWK()).toString());
         String token = signed(newKey(), issuer);
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeclineReasonsIT {
 
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
-    private static final String TRANSFER = "Record a payment by another way";
+    private static final String TRANSFER = "Record a manual payout";
 
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
@@ -42,15 +42,15 @@ class DeclineReasonsIT {
         refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
         reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear
         """)
-    void no_transfer_is_offered_or_accepted_when_adyen_may_mean_that_the_customer_has_the_money(
-            String name, String reason, String state) throws InterruptedException {
+    void manual_payout_is_blocked_when_adyen_may_have_paid(String name, String reason, String state)
+            throws InterruptedException {
         DeclineFixture scene = rejectedByAdyen(name, reason);
         scene.age("2 HOUR");
 
         assertThat(scene.page(desk))
-                .doesNotContain("was not paid, because", TRANSFER)
+                .doesNotContain("failed because", TRANSFER)
                 .contains(reason, "Check first:")
-                .containsPattern("Possibly paid already|The customer may have this money already");
+                .containsPattern("Possibly refunded already|The customer may have this money already");
         assertThat(OPERATORS.propose(CALLER, name, "paid_another_way", "").text("code"))
                 .isEqualTo("may_be_paid");
         assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + name).body().findValuesAsString("reason"))
@@ -64,16 +64,16 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void a_transfer_is_offered_when_adyen_only_finds_the_refund_too_late() throws InterruptedException {
+    void manual_payout_is_offered_when_adyen_refund_period_expired() throws InterruptedException {
         String reason = "The maximum period for this operation has expired";
         DeclineFixture scene = rejectedByAdyen("late", reason);
         scene.age("2 HOUR");
 
-        assertThat(scene.page(desk)).contains(reason, "was not paid, because", TRANSFER);
+        assertThat(scene.page(desk)).contains(reason, "failed because", TRANSFER);
     }
 
     @Test
-    void a_new_code_of_stripe_is_doubt_until_two_operators_have_ended_the_refund() {
+    void unknown_stripe_error_code_needs_two_operators() {
         DeclineFixture scene = DeclineFixture.at(SHOP, "stripe", "new-code", 8_000);
         SharedStack.STRIPE.rejectNext(scene.id(), "\"code\":\"a_new_code\",\"message\":\"Ask the bank.\"");
         scene.ask();
@@ -95,8 +95,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void a_reference_that_adyen_does_not_find_can_be_corrected_once_operators_have_ended_its_refund()
-            throws InterruptedException {
+    void wrong_adyen_reference_is_correctable_after_refund_ends() throws InterruptedException {
         DeclineFixture scene = rejectedByAdyen("capture-reference", "Transaction not found");
         String right = scene.fake().paymentId(7_199);
         scene.fake().capture(right, 8_000, "EUR");
@@ -122,7 +121,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void a_refund_above_mollies_limit_is_stopped_and_names_the_limit() {
+    void refund_above_mollie_limit_is_stopped_showing_limit() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");
@@ -130,7 +129,7 @@ class DeclineReasonsIT {
         assertThat(desk.open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key("whole"))
                         .text())
                 .contains("Mollie can refund only 55.00 EUR of this payment")
-                .doesNotContainIgnoringCase("paid already");
+                .doesNotContainIgnoringCase("refunded already");
         assertThat(purchase.refund("whole").text("review_reason")).isEqualTo("exceeds_refundable");
         assertThat(purchase.refund("whole").text("pending_reason"))
                 .endsWith("Mollie can refund only 55.00 EUR of this payment");
@@ -150,7 +149,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void all_leaves_out_the_voucher() {
+    void full_refund_excludes_amount_paid_by_voucher() {
         Purchase purchase = partlyPaidByVoucher();
         String all = """
             {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(purchase.id());
@@ -166,7 +165,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void paying_the_voucher_by_hand_leaves_mollies_part_refundable() {
+    void manual_voucher_payout_leaves_mollie_amount_refundable() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");

@@ -28,7 +28,7 @@ class LargePaymentsIT {
     }
 
     @Test
-    void hundreds_of_dashboard_refunds_are_not_looked_up_one_by_one() throws InterruptedException {
+    void dashboard_refunds_are_not_looked_up_individually() throws InterruptedException {
         List<Purchase> large = IntStream.of(130, 190, 260, 320)
                 .mapToObj(LargePaymentsIT::withDashboardRefunds)
                 .toList();

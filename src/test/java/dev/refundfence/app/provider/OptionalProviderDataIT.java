@@ -48,7 +48,7 @@ class OptionalProviderDataIT {
     private Claims claims;
 
     @Test
-    void a_dashboard_refund_of_a_subscription_is_shown_in_the_review_of_the_same_amount() throws InterruptedException {
+    void review_shows_matching_dashboard_refund_of_subscription() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 3_000);
@@ -63,7 +63,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void a_total_that_equals_our_records_lets_further_refunds_of_a_subscription_go() {
+    void matching_refunded_total_allows_further_subscription_refunds() {
         String sale = subscription();
 
         for (long minor : List.of(1_000L, 3_000L, 500L)) {
@@ -75,7 +75,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void concurrent_refunds_of_a_subscription_explain_each_others_totals() {
+    void concurrent_subscription_refunds_account_for_provider_total() {
         String sale = subscription();
 
         List<String> refunds = Stream.of(100L, 200L, 300L, 400L)
@@ -89,7 +89,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void a_total_above_our_records_opens_a_case_until_the_missing_refund_is_reported() throws InterruptedException {
+    void higher_provider_total_opens_case_until_refund_is_reported() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 2_000);
@@ -108,7 +108,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void a_takeover_before_the_send_goes_on_although_no_lookup_can_answer() {
+    void takeover_before_send_continues_without_lookup_support() {
         String sale = claimedByAStalledWorker();
 
         SHOP.updates
@@ -118,19 +118,19 @@ class OptionalProviderDataIT {
                 .update();
 
         SHOP.awaitState(sale, "succeeded");
-        assertThat(lookupNotes(sale)).singleElement().asString().contains("the capture has no order");
+        assertThat(lookupNotes(sale)).singleElement().asString().contains("this capture has no order");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
     }
 
     @Test
-    void a_lost_request_is_repeated_under_its_key_where_no_lookup_can_answer() {
+    void lost_request_is_resent_with_same_key_without_lookup() {
         String sale = subscription();
         PAYPAL.injectFaults(sale, FakeProvider.Fault.REQUEST_IS_LOST);
 
         String refund = ask(sale, 3_000);
 
         SHOP.awaitState(refund, "succeeded");
-        assertThat(lookupNotes(refund)).singleElement().asString().contains("the capture has no order");
+        assertThat(lookupNotes(refund)).singleElement().asString().contains("this capture has no order");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
     }
 

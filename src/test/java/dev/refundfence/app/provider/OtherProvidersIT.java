@@ -111,7 +111,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
-    void at_adyen_the_resend_is_the_question(FakeProvider.Fault fault) throws InterruptedException {
+    void adyen_unknown_outcome_is_resolved_by_resending(FakeProvider.Fault fault) throws InterruptedException {
         Scene scene = Scene.at("adyen", "asks-" + fault);
         scene.fake().injectFaults(scene.id, fault);
 
@@ -126,7 +126,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"in-order", "reversed", "both-unread"})
-    void at_adyen_a_success_and_its_failure_end_alike_in_any_order(String order) throws InterruptedException {
+    void adyen_success_and_failure_webhooks_work_in_any_order(String order) throws InterruptedException {
         Scene scene = Scene.at("adyen", order);
         scene.ask(order);
         shop.awaitAttempt(order, "send pending");
@@ -151,8 +151,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_adyen_a_rejected_refund_is_not_paid_again_unseen_because_adyen_may_pay_it_after_all()
-            throws InterruptedException {
+    void returned_adyen_refund_blocks_replacement_until_confirmed() throws InterruptedException {
         Scene scene = Scene.at("adyen", "fixed");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -179,7 +178,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_adyen_a_rejection_before_the_registration_and_a_partial_win_stop_sends_too() throws InterruptedException {
+    void early_adyen_failure_or_partly_won_dispute_stops_sends() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.signedEventJson("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
@@ -194,7 +193,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_adyen_a_success_that_is_dated_after_the_failure_stops_sends() throws InterruptedException {
+    void adyen_success_after_failure_stops_further_sends() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         Scene scene = Scene.at("adyen", "after-all");
         scene.tell(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
@@ -227,8 +226,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_paypal_no_earlier_refund_or_won_dispute_explains_money_that_a_bank_has_taken_back()
-            throws InterruptedException {
+    void paypal_reversal_stays_unexplained_until_dispute_is_lost() throws InterruptedException {
         Scene scene = Scene.at("paypal", "taken");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -249,7 +247,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_adyen_a_reversal_under_another_reference_returns_the_refund() throws InterruptedException {
+    void adyen_reversal_with_different_reference_marks_refund_returned() throws InterruptedException {
         Scene scene = Scene.at("adyen", "reversal");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -268,7 +266,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_adyen_a_reversal_under_a_key_that_a_restore_has_lost_stops_the_payment() throws InterruptedException {
+    void adyen_reversal_of_refund_lost_in_restore_blocks_payment() throws InterruptedException {
         Scene scene = Scene.at("adyen", "lost-key");
         String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
                 .value();
@@ -289,7 +287,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_adyen_webhooks_alone_settle_a_refund_from_the_dashboard() throws InterruptedException {
+    void adyen_dashboard_refund_is_recorded_from_webhooks_alone() throws InterruptedException {
         Scene scene = Scene.at("adyen", "by-hand");
 
         scene.fake().refundInDashboard(scene.id, 2_000);
@@ -303,8 +301,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"012", "210", "120", "201"})
-    void at_adyen_a_second_chargeback_that_names_no_payment_counts_in_any_order(String order)
-            throws InterruptedException {
+    void second_adyen_chargeback_without_payment_id_is_counted(String order) throws InterruptedException {
         Scene scene = Scene.at("adyen", "chargeback-" + order);
         List<String> events = new ArrayList<>();
         for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {
@@ -321,7 +318,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_paypal_a_forged_body_under_a_genuine_signature_moves_nothing() throws InterruptedException {
+    void forged_paypal_webhook_with_genuine_signature_changes_nothing() throws InterruptedException {
         Scene scene = Scene.at("paypal", "forged");
         scene.fake().setInitialStatus(scene.id, "PENDING");
         scene.ask(scene.name);
@@ -344,7 +341,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_paypal_an_expired_token_is_renewed_and_a_dispute_is_read() throws InterruptedException {
+    void expired_paypal_token_is_renewed_to_read_dispute() throws InterruptedException {
         Scene scene = Scene.at("paypal", "token");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -368,7 +365,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
-    void at_mollie_a_worker_that_resumes_after_61_minutes_sends_nothing(FakeProvider.Fault fault) {
+    void worker_stalled_61_minutes_sends_nothing_to_mollie(FakeProvider.Fault fault) {
         Scene scene = Scene.at("mollie", "late-" + fault);
         FakeProvider mollie = scene.fake();
         mollie.injectFaults(scene.id, fault);
@@ -388,7 +385,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_mollie_an_equal_refund_waits_an_hour_by_itself() {
+    void second_equal_mollie_refund_waits_one_hour() {
         Scene scene = Scene.at("mollie", "equal");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");

@@ -24,7 +24,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void an_approver_sees_the_fields_in_either_language_and_stripe_gets_them() {
+    void fields_are_shown_to_approver_and_sent_to_stripe() {
         String body = """
                 {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,"currency":"EUR",\
                 "provider_fields":{"refund_application_fee":false}}""".formatted(Purchase.CALLER, purchase.key("r"), purchase.id());
@@ -51,7 +51,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void a_transfer_that_is_reversed_already_is_no_doubt_and_operators_send_without_it() {
+    void operators_can_resend_when_transfer_is_already_reversed() {
         SharedStack.STRIPE.reverseTransfer(purchase.id());
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":%s}}""";
@@ -67,8 +67,8 @@ class ProviderFieldsIT {
         DeskClient desk = DeclineFixture.desk();
 
         assertThat(desk.open("/desk/refund" + query).text())
-                .contains("Seller’s share cannot be taken back", "Take the transfer back from the seller")
-                .doesNotContainIgnoringCase("paid already");
+                .contains("Transfer to the seller cannot be reversed", "Reverse the transfer to the seller")
+                .doesNotContainIgnoringCase("refunded already");
         assertThat(desk.open("/desk/refund" + query).offered()).contains("send_without_reversal");
         Purchase.approve(purchase.propose("r", "send_without_reversal", ""));
 
@@ -76,8 +76,8 @@ class ProviderFieldsIT {
         purchase.assertPaidOnce(3_000);
         assertThat(desk.open("/desk/refund" + query).text())
                 .contains(
-                        "Send it without the reversal",
-                        "Nothing is taken back from the seller, and no fee is given back: we bear");
+                        "Send without reversing the transfer",
+                        "without reversing a transfer to the seller or refunding our application fee");
         assertThat(Refund.fromJson(Purchase.SHOP
                                 .get("/v1/refunds/" + purchase.key("r"))
                                 .raw()
@@ -99,7 +99,7 @@ class ProviderFieldsIT {
         assertThat(DeclineFixture.desk()
                         .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + separate.key("r"))
                         .text())
-                .contains("Seller’s share cannot be taken back", "does not have an associated transfer");
+                .contains("Transfer to the seller cannot be reversed", "does not have an associated transfer");
 
         Purchase.approve(separate.propose("r", "send_without_reversal", ""));
 
@@ -110,7 +110,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void the_desk_does_not_offer_to_ask_anew_without_the_fields() {
+    void desk_offers_no_retry_that_would_drop_provider_fields() {
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":false}}""";
         SharedStack.STRIPE.setInitialStatus(purchase.id(), "failed");
@@ -118,7 +118,7 @@ class ProviderFieldsIT {
         assertThat(purchase.awaitDecision("r")).isEqualTo("failed");
 
         assertThat(DeclineFixture.desk().open("/desk/refund" + query).text())
-                .contains("cannot send those")
-                .doesNotContain("Ask for a new refund");
+                .contains("cannot include these fields")
+                .doesNotContain("Create a new refund");
     }
 }

@@ -36,7 +36,7 @@ class SellersIT {
     private final DeskClient desk = DeclineFixture.desk();
 
     @Test
-    void a_disconnected_sellers_refund_says_so_and_goes_on_by_itself() {
+    void disconnected_sellers_refund_shows_cause_and_resumes_automatically() {
         STRIPE.captureDirectCharge("acct_gone", "pi_gone", 4_500, "EUR", 0);
         var payment = new NewPayment("gone", "stripe", "pi_gone", TICKET).withSeller("acct_gone");
         assertThat(SHOP.refunds().register(payment)).isEqualTo(new Registration.Registered());
@@ -51,7 +51,7 @@ class SellersIT {
         assertThat(CLIENT.get("/v1/payments/gone").body().toString()).contains("\"seller\":\"acct_gone\"");
         assertThat(desk.open("/desk").text()).contains("The seller is not connected");
         DeskClient.Page page = desk.open("/desk/refund?caller=" + CALLER + "&key=gone");
-        assertThat(page.text()).contains("Ask the seller to connect again", "Seller acct_gone");
+        assertThat(page.text()).contains("Ask the seller to reconnect", "Seller acct_gone");
         assertThat(page.select("a[href=https://dashboard.stripe.com/acct_gone/test/payments/pi_gone]"))
                 .isNotEmpty();
 
@@ -61,22 +61,21 @@ class SellersIT {
     }
 
     @Test
-    void a_payment_from_the_desk_waits_for_its_sellers_balance_and_other_events_are_orphans()
-            throws InterruptedException {
+    void desk_refund_waits_for_sellers_balance() throws InterruptedException {
         STRIPE.captureDirectCharge("acct_broke", "pi_broke", 4_500, "EUR", 0);
         STRIPE.captureDirectCharge("acct_broke", "pi_unregistered", 4_500, "EUR", 0);
         STRIPE.refundInDashboard("pi_unregistered", 100);
         STRIPE.emptySellerBalance("acct_broke");
         var scene = new DeclineFixture(SHOP, "stripe", "broke", "pi_broke", 4_500);
 
-        assertThat(lookUp("")).contains("needs its seller");
+        assertThat(lookUp("")).contains("seller is missing");
         assertThat(lookUp("acct_broke")).contains("The payment is now registered", "Seller acct_broke");
         scene.ask();
 
         SHOP.await(
                 "the wait for the seller", "broke", () -> scene.page(desk).contains("The seller’s balance is too low"));
         assertThat(desk.open("/desk/providers").text())
-                .contains("From sellers: 1 refund waits for €45.00 (acct_broke)");
+                .contains("Sellers’ accounts: 1 refund is waiting for €45.00 in funds (acct_broke)");
         STRIPE.topUpSeller("acct_broke");
         scene.deliverEvent(2);
         SHOP.awaitState("broke", "succeeded");

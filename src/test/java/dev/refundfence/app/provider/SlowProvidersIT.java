@@ -72,7 +72,7 @@ class SlowProvidersIT {
     }
 
     @Test
-    void first_and_second_refund_are_sent_at_the_first_attempt() {
+    void refunds_are_sent_on_first_attempt() {
         fakes.forEach((name, fake) -> {
             fake.capture(fake.paymentId(1), 10_000, "EUR");
             var atProvider = new Payment.ProviderRef(name, fake.settings().get("account"), fake.paymentId(1));

@@ -51,13 +51,13 @@ class StripeIT {
     }
 
     @AfterEach
-    void our_books_never_contradict_themselves() {
+    void records_stay_consistent() {
 
         assertThat(shop.differences()).isEmpty();
     }
 
     @Test
-    void whatever_goes_wrong_on_the_way_each_refund_is_paid_once() {
+    void each_refund_is_paid_once_despite_faults() {
 
         // A wrong amount goes to review instead.
         Fault[] all = EnumSet.complementOf(EnumSet.of(Fault.WRONG_AMOUNT)).toArray(Fault[]::new);
@@ -83,7 +83,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void already_refunded_on_a_resend_is_our_own_refund_and_is_found() {
+    void already_refunded_error_on_resend_finds_original_refund() {
         takes("resent");
         stripe.injectFaults("pi_resent", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_resent", 1);
@@ -100,7 +100,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void more_than_is_left_on_a_resend_is_our_own_refund_too() {
+    void amount_too_large_error_on_resend_finds_original_refund() {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_most", 1);
@@ -124,7 +124,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void the_read_before_a_resend_finds_our_own_refund_although_stripe_would_pay_it_again() {
+    void lookup_before_resend_prevents_duplicate_refund() {
         takes("reread", 3 * AMOUNT);
         stripe.injectFaults("pi_reread", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_reread", 1);
@@ -135,7 +135,7 @@ class StripeIT {
     }
 
     @Test
-    void a_rejection_of_the_only_request_ends_the_refund() {
+    void decline_of_first_send_fails_refund() {
         takes("rejected");
         stripe.rejectNext("pi_rejected", "\"code\":\"amount_too_small\"");
         asks("rejected");
@@ -144,7 +144,7 @@ class StripeIT {
     }
 
     @Test
-    void a_key_that_grew_old_before_the_decision_is_not_used_again() {
+    void expired_idempotency_key_is_not_reused() {
         takes("old");
         stripe.injectFaults("pi_old", Fault.REQUEST_IS_LOST);
         stripe.onceBeforeNextResponse(
@@ -157,7 +157,7 @@ class StripeIT {
     }
 
     @Test
-    void an_event_before_the_response_and_the_same_one_again_change_nothing() {
+    void early_and_repeated_webhooks_change_nothing() {
         takes("early");
         stripe.onceBeforeNextResponse(
                 "pi_early", () -> assertThat(tells("early", "evt_early")).isEqualTo(204));
@@ -169,7 +169,7 @@ class StripeIT {
     }
 
     @Test
-    void an_older_event_does_not_undo_a_success_and_a_later_failure_does() {
+    void only_newer_failure_event_overrides_success() {
         takes("bounced");
         stripe.setInitialStatus("pi_bounced", "pending");
         asks("bounced");

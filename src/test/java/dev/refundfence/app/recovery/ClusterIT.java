@@ -120,7 +120,7 @@ class ClusterIT {
 
     @Test
     @Order(2)
-    void frozen_primary() throws Throwable {
+    void survives_frozen_primary() throws Throwable {
         MysqlNode old = installation.primary();
         assertSurvives("a frozen primary", () -> {
             old.setSuspended(true);
@@ -132,7 +132,7 @@ class ClusterIT {
 
     @Test
     @Order(3)
-    void primary_without_a_majority() throws Throwable {
+    void survives_primary_losing_quorum() throws Throwable {
         List<MysqlNode> others = group.others(installation.primary());
         assertSurvives("a primary without a majority", () -> {
             others.forEach(member -> member.setSuspended(true));
@@ -144,7 +144,7 @@ class ClusterIT {
 
     @Test
     @Order(4)
-    void killed_temporal_node() throws Throwable {
+    void survives_killed_temporal_node() throws Throwable {
         assertSurvives("a killed Temporal node", () -> {
             temporal.kill(0);
             balancer.routeTo(temporal.port(1));
@@ -154,7 +154,7 @@ class ClusterIT {
 
     @Test
     @Order(5)
-    void frozen_temporal_node() throws Throwable {
+    void survives_frozen_temporal_node() throws Throwable {
         assertSurvives("a frozen Temporal node", () -> {
             temporal.setSuspended(1, true);
             balancer.routeTo(temporal.port(0));
@@ -166,7 +166,7 @@ class ClusterIT {
 
     @Test
     @Order(6)
-    void killed_and_partitioned_instances() throws Throwable {
+    void survives_killed_and_partitioned_instances() throws Throwable {
         assertSurvives("a killed and a partitioned instance", () -> {
             second.kill();
             networkOfThird.forEach(router -> router.setPartitioned(true));
@@ -178,7 +178,7 @@ class ClusterIT {
 
     @Test
     @Order(7)
-    void killed_primary_and_two_more_faults_during_a_backlog() throws InterruptedException {
+    void survives_three_faults_during_backlog() throws InterruptedException {
         Installation.PROVIDERS.forEach(installation.operators::pause);
         IntStream.range(0, BACKLOG / 2).parallel().forEach(any -> installation.requestAtEachProvider(PARTIAL));
         int sendsAtTheEnd = installation.sends() + BACKLOG;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows docs/how-to/restore.md and back-up.md, and runs their commands as they are printed. Each test has its own installation. */
+/** Follows docs/how-to/restore.md, and runs its commands as they are printed. Each test has its own installation. */
 @Tag("service")
 @Tag("long")
 @Tag("recovery")
@@ -133,7 +133,7 @@ class RestoreIT {
     @Test
     void unannounced_restore_is_detected_before_the_first_send() throws Throwable {
         prepareBackups();
-        Loss loss = workAfter(() -> shell.run(Guide.block("back-up", "mysqldump")));
+        Loss loss = workAfter(() -> shell.run(Guide.block("restore", "mysqldump")));
         instance.stop();
         installation.stripe.forgetIdempotencyKeys();
 
@@ -156,11 +156,11 @@ class RestoreIT {
     @Test
     void dump_and_binary_log_are_restored_on_a_new_server() throws Throwable {
         prepareBackups();
-        Process copying = shell.shell(Guide.block("back-up", "--stop-never"))
+        Process copying = shell.shell(Guide.block("restore", "--stop-never"))
                 .redirectErrorStream(true)
                 .redirectOutput(shell.folder().resolve("copying.log").toFile())
                 .start();
-        shell.run(Guide.block("back-up", "mysqldump"));
+        shell.run(Guide.block("restore", "mysqldump"));
         // Only the binary log has these, and no caller repeats them.
         installation.awaitSucceeded(installation.requestAtEachProvider(PARTIAL));
         Loss loss = workAfter(() -> disconnectOnceUpToDate(copying));
@@ -344,14 +344,14 @@ class RestoreIT {
 
     private void prepareBackups() throws IOException, InterruptedException {
         writeLogin("admin.cnf", MysqlNode.USER, servers.first.password());
-        runAsAdministrator(Guide.block("back-up", "CREATE USER").replace("…", BACKUP_PASSWORD));
+        runAsAdministrator(Guide.block("restore", "CREATE USER").replace("…", BACKUP_PASSWORD));
         writeLogin("backup.cnf", "refunds_backup", BACKUP_PASSWORD);
     }
 
     private void writeLogin(String file, String user, String password) throws IOException {
         Files.writeString(
                 shell.folder().resolve(file),
-                Guide.block("back-up", "[client]")
+                Guide.block("restore", "[client]")
                         .replace("db.example", "127.0.0.1")
                         .replace("3306", "" + installation.primary().port())
                         .replace("refunds_backup", user)

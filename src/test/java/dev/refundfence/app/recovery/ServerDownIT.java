@@ -46,7 +46,7 @@ class ServerDownIT {
         Response rejected = caller.refund("down-2", "pay-down-2", 600);
 
         assertThat(rejected.brief()).isEqualTo("503 database_unavailable");
-        assertThat(rejected.text("detail")).startsWith("nobody knows");
+        assertThat(rejected.text("detail")).startsWith("the database is unavailable, and it is unknown whether");
         assertThat(rejected.raw().headers().firstValueAsLong("Retry-After").orElse(0))
                 .isPositive();
         stack.database().restart();

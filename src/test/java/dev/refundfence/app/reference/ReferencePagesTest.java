@@ -26,17 +26,17 @@ class ReferencePagesTest {
             "./refunds test -pl src -am -Dtest=ReferencePagesTest -Drefunds.rewrite-docs=true";
 
     @Test
-    void the_page_of_settings_is_what_the_code_says() throws IOException {
+    void settings_page_matches_code() throws IOException {
         compare("settings", SettingsPage.text());
     }
 
     @Test
-    void the_page_of_errors_is_what_the_code_says() throws IOException {
+    void errors_page_matches_code() throws IOException {
         compare("errors", ErrorsPage.text());
     }
 
     @Test
-    void no_problem_code_is_left_out_but_those_of_the_desks_pages() {
+    void errors_page_lists_every_api_error_code() {
         assertThat(names(Sources.containing("implements ProblemCode")))
                 .filteredOn(name -> !name.equals("DeskProblem"))
                 .isNotEmpty()
@@ -45,7 +45,7 @@ class ReferencePagesTest {
 
     @Test
     @Tag("slow")
-    void every_variable_that_the_application_reads_by_name_is_on_the_page() {
+    void settings_page_lists_every_environment_variable() {
         Pattern read = Pattern.compile("(?:getenv|get|getOrDefault|required)\\(\"(REFUNDS_\\w+)\"");
 
         assertThat(Sources.containing("\"REFUNDS_")
@@ -56,7 +56,7 @@ class ReferencePagesTest {
     }
 
     @Test
-    void the_examples_of_variables_set_their_keys() {
+    void example_environment_variables_set_their_settings() {
         Map<String, Object> variables = Pattern.compile("\\| `(REFUNDS_\\w+)=([^`]+)` \\|")
                 .matcher(Markdown.template("settings"))
                 .results()

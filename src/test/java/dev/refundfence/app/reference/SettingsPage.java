@@ -88,7 +88,8 @@ final class SettingsPage {
         return component.getAnnotationByName(annotation).stream()
                 .flatMap(found -> found.findAll(MemberValuePair.class).stream())
                 .filter(pair -> pair.getNameAsString().matches("seconds|minutes|hours|days"))
-                .map(pair -> code(pair.getValue() + pair.getNameAsString().substring(0, 1)))
+                .map(pair -> code(pair.getValue().toString().replace("_", "")
+                        + pair.getNameAsString().substring(0, 1)))
                 .findFirst();
     }
 

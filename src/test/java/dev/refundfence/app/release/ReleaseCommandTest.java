@@ -37,7 +37,7 @@ class ReleaseCommandTest {
     }
 
     @Test
-    void each_thing_that_is_missing_is_named() throws Exception {
+    void reports_every_missing_prerequisite() throws Exception {
         assertThat(shell("sh .ci/release"))
                 .contains("CHANGELOG.md has no section")
                 .endsWith("exit 1");
@@ -55,7 +55,7 @@ class ReleaseCommandTest {
     }
 
     @Test
-    void the_next_version_replaces_only_our_own_number() throws Exception {
+    void version_bump_changes_only_project_version() throws Exception {
         assertThat(shell("sh .ci/release --begin 1.3.0")).endsWith("exit 0");
         assertThat(project.resolve("pom.xml")).content().containsSubsequence("1.3.0", "library", "1.2.3");
     }

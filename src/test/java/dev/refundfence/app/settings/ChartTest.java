@@ -107,25 +107,25 @@ class ChartTest {
             --set=networkPolicy.httpFrom[0].namespace=a   | httpFrom
             --set=podDisruptionBudget.minAvailable=half   | minAvailable
             """)
-    void schema_rejects_an_unknown_or_wrong_value_by_name(String argument, String name) throws Exception {
+    void schema_error_identifies_unknown_or_invalid_value(String argument, String name) throws Exception {
         assertThat(helm("template", argument)).contains("schema", name).endsWith("exit 1");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --set=database.url=                           | database.url must be like
+            --set=database.url=                           | database.url must be a URL like
             --set=workflowAuthentication=                 | workflowAuthentication must be namespace
             --set=migration.secret=refunds                | secret and migration.secret must differ
             --set=webhookIngress.host=                    | webhookIngress.host must be like
             --set-json=networkPolicy.httpFrom=[]          | networkPolicy.httpFrom must list
             --set-json=networkPolicy.managementFrom=[]    | networkPolicy.managementFrom must list Prometheus
             """)
-    void missing_or_unsafe_value_is_rejected_with_its_fix(String argument, String message) throws Exception {
+    void missing_or_unsafe_value_error_explains_fix(String argument, String message) throws Exception {
         assertThat(helm("template", EVERY_VALUE, argument)).contains(message).endsWith("exit 1");
     }
 
     @Test
-    void pods_are_restricted_and_only_the_job_has_the_migration_password() throws Exception {
+    void pods_are_restricted_and_only_job_gets_migration_password() throws Exception {
         Map<String, JsonNode> objects = rendered();
 
         assertThat(List.of(objects.get(JOB), objects.get(DEPLOYMENT))).allSatisfy(owner -> {
@@ -202,7 +202,7 @@ class ChartTest {
     }
 
     @Test
-    void job_takes_its_own_values_in_place_of_the_applications() throws Exception {
+    void job_values_override_application_values() throws Exception {
         Map<String, JsonNode> objects = rendered(
                 EVERY_VALUE,
                 "--set=migration.nodeSelector.disk=ssd,migration.serviceAccountName=schema-owner",
@@ -216,7 +216,7 @@ class ChartTest {
     }
 
     @Test
-    void job_finds_its_service_account_and_network_policy_on_the_first_install() throws Exception {
+    void first_install_creates_service_account_and_policy_before_job() throws Exception {
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
 
         assertThat(text(objects.get(JOB), POD + "/serviceAccountName")).isEqualTo("refunds-migration");
@@ -233,7 +233,7 @@ class ChartTest {
     }
 
     @Test
-    void webhooks_are_published_without_the_desk_and_what_is_switched_off_is_left_out() throws Exception {
+    void ingress_exposes_webhooks_without_desk() throws Exception {
         Map<String, JsonNode> objects = rendered(
                 "--set=ingress.enabled=false,podDisruptionBudget.enabled=false",
                 "--set=serviceAccount.create=false,serviceAccount.name=existing");
@@ -250,7 +250,7 @@ class ChartTest {
     }
 
     @Test
-    void service_monitor_scrapes_the_management_port_under_the_job_name_of_the_alerts() throws Exception {
+    void service_monitor_uses_management_port_and_alert_job_name() throws Exception {
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
 
         JsonNode monitor = objects.get("ServiceMonitor/refunds");
@@ -293,7 +293,7 @@ class ChartTest {
     }
 
     @Test
-    void application_takes_the_rendered_settings_and_secrets_as_echo_writes_them() throws Exception {
+    void application_accepts_rendered_settings_and_secrets() throws Exception {
         Map<String, JsonNode> objects = rendered();
         String secret = "s".repeat(32);
         write(

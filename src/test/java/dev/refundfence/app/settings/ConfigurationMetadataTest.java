@@ -15,7 +15,7 @@ import org.springframework.boot.json.JsonParserFactory;
 class ConfigurationMetadataTest {
 
     @Test
-    void every_key_of_ours_has_a_description() throws IOException {
+    void every_setting_has_description() throws IOException {
         List<?> keys = (List<?>) metadata().get("properties");
 
         List<Object> undescribed = keys.stream()

@@ -47,7 +47,7 @@ class RefundsPropertiesTest {
             "s".repeat(32));
 
     @Test
-    void defaults_are_the_documented_ones_and_have_no_fault() {
+    void defaults_are_valid_and_match_documentation() {
         RefundsProperties properties = bind(Map.of());
 
         assertThat(properties.validate()).isEmpty();
@@ -122,7 +122,7 @@ class RefundsPropertiesTest {
                 "refunds.callers.shop.events.url|ftp://shop/hook",
                 "refunds.callers.shop.events.secret|too short",
             })
-    void impossible_setting_is_a_fault_that_names_it(String key, String value) {
+    void invalid_setting_error_identifies_setting(String key, String value) {
         String setting = key.substring(key.lastIndexOf('.') + 1);
         assertThat(faults(Map.of(key, value)))
                 .anySatisfy(fault -> assertThat(fault).contains(setting));
@@ -143,7 +143,7 @@ class RefundsPropertiesTest {
                 "ann,{noop}12345678901234567890123456789012,'',roles",
                 "ann,{bcrypt}$2a$12$12345678901234567890123456789012345678901234567890123,approver,none",
             })
-    void operator_who_could_be_guessed_is_a_fault(String name, String password, String roles, String fault) {
+    void rejects_guessable_operator_credentials(String name, String password, String roles, String fault) {
         String key = "refunds.operators[0].";
         List<String> faults = faults(Map.of(key + "name", name, key + "password", password, key + "roles", roles));
 
@@ -172,11 +172,11 @@ class RefundsPropertiesTest {
                         "viewer")))
                 .singleElement()
                 .asString()
-                .contains("twice");
+                .contains("duplicate name");
     }
 
     @Test
-    void stripe_needs_a_key_and_the_name_of_its_account_and_says_both_at_once() {
+    void stripe_requires_api_key_and_account_name() {
         assertThat(faults(Map.of(STRIPE + "type", "stripe", STRIPE + "webhook-secrets", "hidden")))
                 .hasSize(3)
                 .anySatisfy(fault -> assertThat(fault).startsWith(STRIPE + "api-key"))
@@ -191,13 +191,13 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void provider_that_is_switched_off_is_not_checked() {
+    void disabled_provider_is_not_validated() {
         assertThat(faults(Map.of(STRIPE + "enabled", "false", STRIPE + "api-key", "revoked")))
                 .isEmpty();
     }
 
     @Test
-    void stripe_works_with_nothing_but_the_variables_of_its_page() throws IOException {
+    void stripe_works_with_only_documented_variables() throws IOException {
         Map<String, Object> variables =
                 new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
         variables.put("REFUNDS_WORKFLOW_AUTHENTICATION", "namespace");
@@ -223,7 +223,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void stripe_account_names_the_mode_of_its_key() {
+    void stripe_account_mode_must_match_api_key() {
         String stripe = "refunds.providers.stripe.";
 
         assertThat(faults(Map.of(
@@ -236,13 +236,13 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void all_faults_are_reported_at_once() {
+    void all_errors_are_reported_together() {
         assertThat(faults(Map.of("refunds.lease", "0s", "refunds.sweep-every", "0s")))
                 .hasSize(2);
     }
 
     @Test
-    void events_are_sent_nowhere_unless_address_and_secret_are_given_and_neither_is_printed() {
+    void outgoing_webhooks_require_url_and_secret() {
         String url = "refunds.callers.shop.events.url";
         String secret = "refunds.callers.shop.events.secret";
         Map<String, String> both = Map.of(url, "https://shop/hook?token=t", secret, "whsec_" + "c2Vj".repeat(8));
@@ -273,7 +273,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void address_is_shown_without_what_may_hold_a_password() {
+    void url_is_printed_without_credentials() {
         RefundsProperties.Db db = new RefundsProperties.Db(
                 "jdbc:mysql://root:secret@h:3306/refunds?user=root&password=secret",
                 "app",
@@ -301,7 +301,7 @@ class RefundsPropertiesTest {
         "false, , 22",
         "true, 12h, 10"
     })
-    void pending_refund_is_polled_rarely_only_if_webhooks_can_arrive(boolean webhooks, String polling, int expected) {
+    void polling_is_less_frequent_when_webhooks_are_configured(boolean webhooks, String polling, int expected) {
         Map<String, String> settings = new HashMap<>(Map.of("p.type", "stripe"));
         if (webhooks) {
             settings.put("p.webhook-secrets", "whsec_test");
@@ -327,7 +327,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void agreement_changes_what_it_names_and_nothing_else() {
+    void provider_agreement_overrides_only_specified_values() {
         var usual = bind(Map.of()).providers().get("ledger").contract().applyTo(LedgerContract.DEFAULT);
         var agreed = bind(Map.of(
                         "refunds.providers.ledger.contract.key-life", "0s",
@@ -362,7 +362,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void limit_in_no_currency_or_below_zero_is_a_fault() {
+    void rejects_negative_limit_or_invalid_currency() {
         String shop = "refunds.callers.shop.";
         assertThat(bind(Map.of(
                                 shop + "secrets",
@@ -390,7 +390,7 @@ class RefundsPropertiesTest {
         "refunds.callers.shop, a group",
         "server.port, a whole number"
     })
-    void value_of_the_wrong_type_is_reported_with_the_other_faults_and_not_printed(String key, String fix) {
+    void type_error_is_reported_without_printing_value(String key, String fix) {
         assertThat(faults(Map.of(key, "very soon", "refunds.admission-timeout", "later", "refunds.sweep-every", "0s")))
                 .hasSize(3)
                 .anySatisfy(fault -> assertThat(fault)
@@ -400,7 +400,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void secret_with_a_line_break_is_rejected_with_that_cause() {
+    void rejects_secret_containing_line_break() {
         assertThat(faults(Map.of("refunds.callers.shop.secrets[0]", "s".repeat(64) + "\n")))
                 .anySatisfy(fault -> assertThat(fault)
                         .contains("REFUNDS_CALLERS_SHOP_SECRETS_0", "line break")
@@ -416,7 +416,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void temporal_address_is_no_url() {
+    void rejects_url_as_temporal_address() {
         assertThat(faults(Map.of("spring.temporal.connection.target", "http://temporal:7233")))
                 .singleElement()
                 .asString()
@@ -425,7 +425,7 @@ class RefundsPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({"3s, PT30S", "30s, PT98S"})
-    void lease_grows_with_the_time_outs(String readTimeout, Duration lease) {
+    void longer_timeouts_lengthen_lease(String readTimeout, Duration lease) {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 
         assertThat(faults(slow)).isEmpty();
@@ -436,7 +436,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void password_among_the_hosts_properties_is_not_shown() {
+    void password_in_database_host_setting_is_hidden() {
         assertThat(RefundsProperties.Db.redactedUrl("jdbc:mysql://(host=db,password=hidden)/refunds"))
                 .contains("host=db")
                 .doesNotContain("hidden");

@@ -33,7 +33,7 @@ class SsoPropertiesTest {
     }
 
     @Test
-    void groups_give_roles_and_the_secret_is_not_printed() {
+    void groups_map_to_roles_and_secret_stays_hidden() {
         assertThat(bound().validate()).isEmpty();
         assertThat(bound().sso().rolesOf(List.of("sales", "treasury"))).containsExactly("approver");
         assertThat(bound().toString()).doesNotContain("hidden");
@@ -41,18 +41,18 @@ class SsoPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "refunds.sso.issuer, http://login.example, refunds.sso.issuer must be like https",
+        "refunds.sso.issuer, http://login.example, refunds.sso.issuer must be a URL like https",
         "refunds.sso.issuer, '', refunds.sso.issuer is not set",
-        "refunds.sso.authorization-parameters, state=1, not one that the desk sets",
+        "refunds.sso.authorization-parameters, state=1, not be a parameter that the desk sets",
         "refunds.sso.client-secret, '', refunds.sso.client-secret must be",
         "refunds.desk.session-key, '', refunds.desk.session-key",
         "refunds.desk.session-key, short, at least 32",
-        "refunds.sso.person-claim, '', all accounts of one person",
+        "refunds.sso.person-claim, '', a person across all their accounts",
         "refunds.sso.audience, desk, must differ from client-id",
-        "refunds.sso.roles.admin, it, refunds.sso.roles must name",
+        "refunds.sso.roles.admin, it, refunds.sso.roles must assign groups",
         "refunds.operators[0].roles, reviewer, refunds.operators[].person must be set"
     })
-    void unsafe_setting_is_rejected_with_its_fix(String key, String value, String fault) {
+    void unsafe_setting_error_explains_fix(String key, String value, String fault) {
         settings.put(key, value);
 
         assertThat(bound().validate()).singleElement().asString().contains(fault);

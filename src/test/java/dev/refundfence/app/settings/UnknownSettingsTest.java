@@ -70,17 +70,17 @@ class UnknownSettingsTest {
         "REFUNDS_PLUGIN, REFUNDS_PLUGINS",
         "REFUND_APPROVAL_ABOVE_EUR, REFUNDS_APPROVAL_ABOVE_EUR"
     })
-    void misspelt_name_is_rejected_with_the_nearest_right_one(String name, String nearest) {
+    void misspelled_setting_error_suggests_closest_name(String name, String nearest) {
         set(name, SECRET);
 
         assertThat(errors()).containsExactly(name + " is not a setting; the nearest one is " + nearest);
     }
 
     @Test
-    void a_sole_owner_may_act_alone_only_with_both_limits() {
+    void skipping_second_approval_requires_both_limits() {
         set("refunds.operators[0].roles", "reviewer");
         set("REFUNDS_ALONE_PERPAYMENT_EUR", "5000");
-        assertThat(errors()).singleElement().asString().contains("must name the same currencies");
+        assertThat(errors()).singleElement().asString().contains("must list the same currencies");
 
         set("refunds.alone.per-day.EUR", "-1");
         assertThat(errors()).singleElement().asString().startsWith("refunds.alone.per-day.EUR must be");
@@ -105,11 +105,11 @@ class UnknownSettingsTest {
                 "REFUNDS_PROVIDERS_STRIPE_WEBHOOK_SECRETS_1 | hidden | without gaps",
                 "REFUNDS_PROVIDERS_STRIPE_HASH_KEY | hidden | is not a setting",
                 "REFUNDS_PROVIDERS_STRIPPE_API_KEY | hidden | type must be one of",
-                "refunds.desk.dashboards.strpe | https://hidden | may name only [stripe]",
-                "refunds.operators[0].callers | shpo | may name only [shop]",
+                "refunds.desk.dashboards.strpe | https://hidden | may contain only [stripe]",
+                "refunds.operators[0].callers | shpo | may contain only [shop]",
                 "refunds.operators[0].callers | '' | is empty",
                 "refunds.db.migration-password-file | pom.xml | must not be readable",
-                "refunds.db.password:hidden | x | refunds.db.password is not read"
+                "refunds.db.password:hidden | x | refunds.db.password is ignored"
             })
     void value_that_would_be_misread_or_ignored_is_rejected(String name, String value, String error) {
         set(name, value);
@@ -118,7 +118,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void all_errors_of_a_yaml_file_come_at_once() throws IOException {
+    void all_yaml_errors_are_reported_together() throws IOException {
         String yaml = """
                 refunds:
                   approvals.above.EUR: 5000
@@ -144,7 +144,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void keys_in_a_json_variable_are_checked_one_by_one() {
+    void each_key_in_json_variable_is_validated() {
         set("SPRING_APPLICATION_JSON", "{\"refunds\": {\"sweepEvery\": \"9s\", \"leese\": \"9s\"}}");
         StandardEnvironment environment = environment();
         new SpringApplicationJsonEnvironmentPostProcessor()
@@ -156,7 +156,7 @@ class UnknownSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"REFUNDS", "REFUNDS_DB", "REFUNDS_TEMPORAL", "REFUNDS_PROVIDERS", "REFUNDS_CALLERS_SHOP"})
-    void variables_of_a_kubernetes_service_are_no_settings_but_fill_placeholders(String service) {
+    void kubernetes_service_variables_are_not_treated_as_settings(String service) {
         variables.putAll(Map.of(
                 service + "_SERVICE_HOST", "10.0.0.7",
                 service + "_SERVICE_PORT", "8080",
@@ -175,7 +175,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void overridden_settings_placeholders_and_the_variables_of_commands_and_clients_are_allowed() {
+    void allows_overridden_settings_placeholders_and_cli_variables() {
         set("refunds.db.user", "overridden");
         set("refunds.callers.shop.secrets[0]", "overridden");
         set("refunds.callers.shop.secrets[1]", "overridden");

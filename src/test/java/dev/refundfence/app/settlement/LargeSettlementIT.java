@@ -65,7 +65,7 @@ class LargeSettlementIT {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void each_of_500_faults_is_found_by_its_name_and_none_is_invented(SampleFormat format) throws Exception {
+    void finds_exactly_the_500_seeded_differences(SampleFormat format) throws Exception {
         reconcile(format, format.word(), REFUNDS);
     }
 

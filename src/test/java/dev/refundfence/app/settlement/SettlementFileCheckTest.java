@@ -54,7 +54,7 @@ class SettlementFileCheckTest {
             """);
 
     @Test
-    void stripes_refunds_are_negative_and_its_period_is_that_of_all_rows() throws IOException {
+    void reads_stripes_negative_refund_amounts_and_report_period() throws IOException {
         SettlementFileCheck check = check(SampleFormat.STRIPE);
 
         assertThat(lines(check))
@@ -63,7 +63,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void adyens_refund_is_the_modification_with_its_gross_amount() throws IOException {
+    void reads_adyen_modification_reference_and_gross_amount() throws IOException {
         SettlementFileCheck check = check(SampleFormat.ADYEN);
 
         assertThat(lines(check))
@@ -75,7 +75,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void our_key_is_found_behind_an_order_number_at_adyen_and_in_the_custom_field_at_paypal() throws IOException {
+    void finds_idempotency_key_in_adyen_and_paypal_reports() throws IOException {
         String key = "k".repeat(52);
         String adyen = FILES.get(SampleFormat.ADYEN).replace("abcdefgh23456789", "order-1001/" + key);
         String paypal = FILES.get(SampleFormat.PAYPAL)
@@ -88,7 +88,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void adyens_chargebacks_are_read_and_a_second_one_in_the_same_batch_is_no_repetition() throws IOException {
+    void second_adyen_chargeback_is_not_duplicate_line() throws IOException {
         String row = "Shop,8801,2026-12-23 12:00:00,CET,%s,8809,EUR,%s,,,7\n";
         String rows = row.formatted("Chargeback", "47.00,")
                 + row.formatted("ChargebackReversed", ",47.00")
@@ -102,7 +102,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void paypals_chargebacks_are_named_by_their_transaction() throws IOException {
+    void identifies_paypal_chargebacks_by_transaction_id() throws IOException {
         String row = "\"SB\",\"%s\",\"order-1\",\"%s\",\"%s\",2026/12/23 10:00:00 -0800,\"%s\",4700,\"EUR\"\n";
         String rows = row.formatted("7CB1", "5PAY", "T1201", "DR")
                 + row.formatted("7CB2", "7CB1", "T1202", "CR")
@@ -117,7 +117,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void paypals_amounts_are_hundredths_even_of_yen_and_a_refund_that_we_received_is_none_of_ours() throws IOException {
+    void reads_paypal_amounts_as_hundredths_and_skips_incoming_refunds() throws IOException {
         SettlementFileCheck check = check(SampleFormat.PAYPAL);
 
         assertThat(lines(check)).containsExactly("5 7RE1 succeeded 700 JPY [5PAY] " + KEY);
@@ -138,26 +138,25 @@ class SettlementFileCheckTest {
             STRIPE | "jpy"               | "yen"               | line 4: currency is 'yen'
             STRIPE | 2026-12-23 09:26:31 | 23.12.2026 09:26    | line 3: created_utc is '23.12.2026 09:26'
             STRIPE | 2026-12-23 09:26:31 | 2026-13-23 09:26:31 | line 3: created_utc
-            STRIPE | re_1                | txn_2               | begins with re_
-            STRIPE | "refund_failure"    | "dispute_reversal"  | a dispute's id, not a refund's
+            STRIPE | re_1                | txn_2               | starts with re_
+            STRIPE | "refund_failure"    | "dispute_reversal"  | a dispute ID, not a refund ID
             STRIPE | source_id           | count               | missing columns: source_id. In Stripe's dashboard
             STRIPE | "fee"               | "gross"             | repeated columns: gross
-            STRIPE | "ch_2","Shop"       | "ch_2","acct_2"     | line 4: it is of the account 'acct_2'
-            ADYEN  | 8800000000000002    | 8.8E+15             | an id with all its digits
+            STRIPE | "ch_2","Shop"       | "ch_2","acct_2"     | line 4: this row is for account 'acct_2'
+            ADYEN  | 8800000000000002    | 8.8E+15             | a complete ID
             ADYEN  | 1.250               | -1.250              | without a sign
             PAYPAL | 70000               | 700.00              | digits only
             PAYPAL | 70000               | 70050               | smallest unit of JPY
-            PAYPAL | "FF",3              | ~~                  | it is cut off
-            PAYPAL | "FF",3              | "FF",4              | counts '4' transactions, and it has 3
-            PAYPAL | "CH"                | "SC"                | the row CH
+            PAYPAL | "FF",3              | ~~                  | the file is truncated
+            PAYPAL | "FF",3              | "FF",4              | counts '4' transactions, but the file has 3
+            PAYPAL | "CH"                | "SC"                | the CH row
             PAYPAL | "Invoice ID"        | Transactional Status | (TRR)
             PLAIN  | re_1                | 8,8E+15             | it has 5 columns
             PLAIN  | 2500                | 25.00               | line 2: amount_minor must be a whole number
             PLAIN  | succeeded           | lost                | line 2: status must be
-            PLAIN  | provider_refund_id  | id                  | its header matches no known format
+            PLAIN  | provider_refund_id  | id                  | the file's header matches no known format
             """)
-    void changed_value_is_rejected_with_its_line_and_column(
-            SampleFormat format, String right, String wrong, String rejection) {
+    void invalid_value_error_shows_line_and_column(SampleFormat format, String right, String wrong, String rejection) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(format, FILES.get(format).replace(right, wrong)))
                 .withMessageContaining(rejection);
@@ -171,7 +170,8 @@ class SettlementFileCheckTest {
             ADYEN  | 1.250              | 1.25
             PAYPAL | Transaction Debit  | Transaction  Debit
             """)
-    void harmless_change_gives_the_same_lines(SampleFormat format, String right, String changed) throws IOException {
+    void harmless_format_change_yields_same_lines(SampleFormat format, String right, String changed)
+            throws IOException {
         assertThat(FILES.get(format)).contains(right);
         assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
                 .isEqualTo(lines(check(format)));
@@ -185,8 +185,8 @@ class SettlementFileCheckTest {
             ADYEN  | RefundFailed   | ~~                       | 1 'without a type'
             PAYPAL | T0200          | T1118                    | 1 'T1107 CR', 1 'T1118 DR'
             """)
-    void row_that_may_give_money_back_and_is_not_read_is_named(
-            SampleFormat format, String known, String other, String named) throws IOException {
+    void reports_unrecognized_row_that_may_be_refund(SampleFormat format, String known, String other, String named)
+            throws IOException {
         SettlementFileCheck check = check(format, FILES.get(format).replace(known, other));
 
         assertThat(check.toFileDescription("", "", null).skippedRows()).isEqualTo(named);
@@ -194,14 +194,14 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @CsvSource({"STRIPE", "ADYEN", "PAYPAL"})
-    void report_of_an_account_with_another_name_is_doubted(SampleFormat format) throws IOException {
+    void warns_about_report_of_different_account(SampleFormat format) throws IOException {
         assertThat(check(format, FILES.get(format).replace("Shop", "Other")).warning())
-                .contains("of the account 'Other'");
+                .contains("the file is for account 'Other'");
     }
 
     @ParameterizedTest
     @CsvSource({"STRIPE", "PLAIN"})
-    void report_of_a_day_without_activity_is_taken(SampleFormat format) throws IOException {
+    void accepts_report_of_day_without_activity(SampleFormat format) throws IOException {
         SettlementFileCheck check =
                 check(format, FILES.get(format).lines().findFirst().orElseThrow());
 
@@ -211,30 +211,29 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @CsvSource({"STRIPE,2", "ADYEN,1", "PAYPAL,4", "PLAIN,1"})
-    void line_that_is_there_twice_is_rejected(SampleFormat format, int index) {
+    void rejects_duplicate_line(SampleFormat format, int index) {
         String line = FILES.get(format).lines().toList().get(index) + "\n";
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(format, FILES.get(format).replace(line, line + line)))
-                .withMessageContaining("line " + (index + 2) + ": it repeats line " + (index + 1));
+                .withMessageContaining("line " + (index + 2) + ": duplicate of line " + (index + 1));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void report_of_another_provider_is_rejected_and_the_plain_form_is_taken_by_all(SampleFormat format)
-            throws IOException {
+    void rejects_other_providers_report_but_accepts_generic_format(SampleFormat format) throws IOException {
         SampleFormat other = format == SampleFormat.ADYEN ? SampleFormat.STRIPE : SampleFormat.ADYEN;
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(other, FILES.get(format)))
-                .withMessageContaining("it is " + format.installed().title() + ", and cards takes "
+                .withMessageContaining("the file is " + format.installed().title() + ", but cards accepts "
                         + other.installed().title());
         assertThat(check(format, FILES.get(SampleFormat.PLAIN)).firstLines()).hasSize(1);
     }
 
     @ParameterizedTest
     @EnumSource
-    void file_that_ends_within_a_row_is_rejected(SampleFormat format) {
+    void rejects_file_truncated_within_row(SampleFormat format) {
         String whole = FILES.get(format);
 
         assertThatIllegalArgumentException().isThrownBy(() -> check(format, whole.substring(0, whole.length() - 12)));
@@ -248,11 +247,11 @@ class SettlementFileCheckTest {
                 .hasSize(2);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(SampleFormat.STRIPE, stripe + "Total,,eur,69.00"))
-                .withMessageContaining("the total of gross is '69.00', and the rows above add up to 94.00");
+                .withMessageContaining("the gross total is '69.00', but the rows above add up to 94.00");
     }
 
     @Test
-    void damaged_character_matters_only_in_a_value_that_is_read() throws IOException {
+    void damaged_character_in_unused_column_is_ignored() throws IOException {
         String stripe = FILES.get(SampleFormat.STRIPE);
 
         assertThat(check(SampleFormat.STRIPE, stripe.replace("1.92", "\uFFFD")).firstLines())
@@ -262,14 +261,14 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void adyens_report_without_its_closing_row_is_doubted() throws IOException {
+    void warns_about_adyen_report_without_closing_row() throws IOException {
         String cut = FILES.get(SampleFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
 
-        assertThat(check(SampleFormat.ADYEN, cut).warning()).contains("cut off");
+        assertThat(check(SampleFormat.ADYEN, cut).warning()).contains("truncated");
     }
 
     @Test
-    void one_refund_on_very_many_lines_is_rejected() {
+    void rejects_too_many_lines_for_one_refund() {
         String lines = IntStream.range(0, 11)
                 .mapToObj(i -> "txn_" + i + ",refund,re_1,-1.00,eur\n")
                 .collect(Collectors.joining());
@@ -278,11 +277,11 @@ class SettlementFileCheckTest {
                 .isThrownBy(() -> check(
                         SampleFormat.STRIPE,
                         "balance_transaction_id,reporting_category,source_id,gross,currency\n" + lines))
-                .withMessageContaining("line 12: the refund of line 2 is on more than 10 lines");
+                .withMessageContaining("line 12: the refund on line 2 appears on more than 10 lines");
     }
 
     @Test
-    void example_of_the_documentation_is_a_settlement_file() throws IOException {
+    void documented_example_is_valid_settlement_file() throws IOException {
         String example = Files.readString(Folders.home().resolve("examples/settlement.csv"));
 
         assertThat(check(SampleFormat.PLAIN, example).firstLines()).hasSize(58);

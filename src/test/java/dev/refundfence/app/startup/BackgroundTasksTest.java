@@ -53,7 +53,7 @@ class BackgroundTasksTest {
     }
 
     @Test
-    void errors_for_over_a_minute_end_liveness_and_exceptions_do_not() {
+    void persistent_jvm_errors_fail_liveness_but_exceptions_do_not() {
         Runnable broken = () -> watch.run("sweep", LIMIT, () -> {
             throw new NoClassDefFoundError();
         });
@@ -76,7 +76,7 @@ class BackgroundTasksTest {
     }
 
     @Test
-    void task_that_hangs_ends_liveness_unless_the_database_or_temporal_is_away() throws Exception {
+    void hung_task_fails_liveness_except_during_outage() throws Exception {
         var step = new HangingStep();
         task.start(Duration.ofMillis(1), () -> {
             step.run();
@@ -98,7 +98,7 @@ class BackgroundTasksTest {
     }
 
     @Test
-    void scheduled_methods_are_watched_too() throws Exception {
+    void scheduled_methods_are_monitored() throws Exception {
         var step = new HangingStep();
         var scheduler = new SimpleAsyncTaskScheduler();
         try (var context = new AnnotationConfigApplicationContext()) {

@@ -41,13 +41,13 @@ class DatabaseStartupTest {
     @ParameterizedTest
     @CsvSource({
         "1045, REFUNDS_DB_PASSWORD",
-        "1142, the command migrate",
+        "1142, the migrate command",
         "1410, REFUNDS_DB_USER_HOSTS",
         "1290, primary",
         "1665, binlog_format=ROW",
         "1040, max_connections"
     })
-    void server_that_answers_is_not_to_be_started_and_no_password_is_printed(int error, String fix) {
+    void error_from_running_server_omits_start_hint_and_password(int error, String fix) {
         String url = "jdbc:mysql://h/refunds?password=hidden";
         var failure = new IllegalStateException(new SQLException("rejected at " + url, "HY000", error));
 
@@ -58,7 +58,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void user_of_a_fixed_host_gets_its_rights() throws SQLException {
+    void host_specific_user_gets_its_privileges() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         // Matches every IPv4 address, but is a different account from the one for '%'.
         String account = access.user() + "@'%.%'";
@@ -78,7 +78,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void old_database_is_rejected_untouched() {
+    void old_database_is_rejected_without_changes() {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         var owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         JdbcClient sql = JdbcClient.create(new DriverManagerDataSource(owner.url(), owner.user(), owner.password()));
@@ -129,7 +129,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void migration_and_every_pool_wait_for_a_database_that_is_still_starting() {
+    void migration_and_pools_wait_for_database_startup() {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         String url = access.url() + "&socketFactory=" + RejectingOnce.class.getName();
         var settings = Map.of("db.url", url, "db.user", access.user(), "db.password", access.password());
@@ -149,12 +149,12 @@ class DatabaseStartupTest {
     }
 
     @Test
-    void wrong_password_is_not_waited_for() {
+    void wrong_password_fails_immediately() {
         assertNotRepeated(Duration.ofHours(1), new SQLException("Access denied", "28000", 1045));
     }
 
     @Test
-    void wait_ends_with_the_failure_when_the_time_is_up() {
+    void reports_connection_failure_after_timeout() {
         assertNotRepeated(Duration.ZERO, new ConnectException("Connection refused"));
     }
 

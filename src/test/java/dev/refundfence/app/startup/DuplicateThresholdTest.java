@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.FencedCalls;
@@ -36,7 +36,7 @@ class DuplicateThresholdTest {
     @Test
     void lower_threshold_stops_the_refund() {
         assertThat(beginSend(Map.of("refunds.duplicate-threshold-percent", "5")))
-                .satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
+                .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }
 
     private BeginCallResult beginSend(Map<String, String> settings) {
@@ -44,8 +44,8 @@ class DuplicateThresholdTest {
                 .bindOrCreate("refunds", RefundsProperties.class);
         Transactions transactions = new StoreConfiguration().transactions(store.pool, event -> {}, properties);
         String payment = store.payment(10_000, "EUR");
-        store.acceptances.accept(StoreFixture.request(payment, 100), new Requester.Operator("ann"));
-        var accepted = (IntakeResult.Accepted) store.acceptances.accept(StoreFixture.request(payment, 2_000));
+        store.refundIntake.accept(StoreFixture.request(payment, 100), new Requester.Operator("ann"));
+        var accepted = (IntakeResult.Accepted) store.refundIntake.accept(StoreFixture.request(payment, 2_000));
         Fence fence = store.claimed(accepted.refund().jobId());
         var calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);

@@ -22,7 +22,7 @@ class LoadBalancerIT {
     private static final Stack STACK = SharedStack.STACK;
 
     @Test
-    void liveness_covers_the_background_tasks_and_neither_the_database_nor_temporal() {
+    void liveness_checks_background_tasks_but_not_dependencies() {
         assertThat(RawRequest.call(STACK.applicationManagementUrl(), "GET /actuator/health/liveness", "Accept: */*"))
                 .startsWith("HTTP/1.1 200")
                 .contains("\"tasks\"")
@@ -36,13 +36,13 @@ class LoadBalancerIT {
     }
 
     @Test
-    void idle_connection_is_kept_for_longer_than_a_minute() {
+    void idle_connection_stays_open_over_one_minute() {
         assertThat(RawRequest.call(STACK.applicationUrl(), "HEAD /desk/login", "Connection: keep-alive"))
                 .contains("Keep-Alive: timeout=75");
     }
 
     @Test
-    void body_may_come_in_chunks_after_100_continue() throws Exception {
+    void accepts_chunked_body_after_100_continue() throws Exception {
         String[] password = RawRequest.password(STACK.operators().first()).split(": ", 2);
         byte[] body = "{\"no_such_field\":1}".getBytes(UTF_8);
         var request = HttpRequest.newBuilder(URI.create(STACK.applicationUrl() + "/operator/v1/events/redrive"))

@@ -37,7 +37,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.web.client.RestClient;
 
-/** The operations of docs/how-to/routine-operations.md, done to one instance that is never restarted. */
+/** Rotates secrets and interrupts servers (docs/how-to/operate.md) while one instance keeps running without a restart. */
 @Tag("long")
 @Tag("instances")
 @Tag("service")
@@ -157,7 +157,7 @@ class RoutineOperationsIT {
         root.sql("CREATE USER " + schema.user() + " IDENTIFIED BY '" + schema.password() + "'")
                 .update();
         killConnections();
-        awaitHealth("/databaseWrites", "DOWN", "Run the command migrate");
+        awaitHealth("/databaseWrites", "DOWN", "Run the migrate command");
 
         schema.migrate(DatabaseStartup::migrate);
 
@@ -172,7 +172,7 @@ class RoutineOperationsIT {
         awaitHealthy();
 
         root.sql("FLUSH TABLES WITH READ LOCK").update();
-        awaitHealth("/databaseWrites", "DOWN", "backup's lock");
+        awaitHealth("/databaseWrites", "DOWN", "no backup holds a lock");
         root.sql("UNLOCK TABLES").update();
 
         assertRefundIsPaidOnce("maintenance");

@@ -36,7 +36,7 @@ class IdleSellersIT {
     private Path folder;
 
     @Test
-    void it_runs_as_many_with_ten_thousand_sellers_as_with_one() throws Exception {
+    void statement_count_is_independent_of_seller_count() throws Exception {
         try (var stripe = new FakeStripe();
                 Stack stack = Stack.startWithoutApplication(
                         Progress.printingTo(System.out),

@@ -103,7 +103,7 @@ class RefundCostIT {
     /** Stripe's read lists the newest 200 refunds, and each is compared with our records. That part is the same for any larger payment. */
     @ParameterizedTest
     @CsvSource({"ledger, 53", "stripe, 59"})
-    void a_refund_does_not_read_the_closed_refunds_of_its_payment(String provider, int maxStatements) {
+    void refund_does_not_read_payments_finished_refunds(String provider, int maxStatements) {
         Cost afterTwo = costAfter(2, provider);
         Cost afterThousands = costAfter(2_000, provider);
 
@@ -116,7 +116,7 @@ class RefundCostIT {
 
     /** Each of 500 open refunds pays this cost, and other payments' refunds wait for the same database. */
     @Test
-    void a_refund_takes_no_more_statements_beside_hundreds_of_open_refunds() {
+    void statement_count_is_independent_of_open_refunds() {
         Cost besideTwo = costBeside(2);
         Cost besideHundreds = costBeside(500);
 

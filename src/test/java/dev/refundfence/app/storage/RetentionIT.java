@@ -43,7 +43,7 @@ class RetentionIT {
     }
 
     @Test
-    void after_an_erasure_the_old_key_pays_nothing_and_verify_is_clean() {
+    void erased_refunds_key_cannot_pay_again() {
         PaymentScene payment = refunded("erased");
 
         assertThat(erase(payment)).containsPattern("rows erased: [1-9]").endsWith("exit 0");
@@ -52,7 +52,7 @@ class RetentionIT {
     }
 
     @Test
-    void after_the_expiry_the_old_key_pays_nothing_and_verify_is_clean() {
+    void expired_refunds_key_cannot_pay_again() {
         PaymentScene payment = refunded("expired");
 
         OPERATORS.owner().sql("""
@@ -69,7 +69,7 @@ class RetentionIT {
     }
 
     @Test
-    void unsent_refund_is_not_erased_and_reaches_the_provider_with_its_reason() {
+    void unsent_refund_is_not_erased() {
         PaymentScene payment = registered("unsent");
         List<String> sent = new CopyOnWriteArrayList<>();
         STRIPE.observeRequestsAndResponses((request, response) -> {

@@ -149,7 +149,9 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Fills in and sends the login form that is shown. */
     public DeskBrowser enter(Operator operator) {
-        return type("Name", operator.name()).type("Password", operator.secret()).press("Log in");
+        return type("Username", operator.name())
+                .type("Password", operator.secret())
+                .press("Log in");
     }
 
     /** {@code path} begins with {@code /desk}. */

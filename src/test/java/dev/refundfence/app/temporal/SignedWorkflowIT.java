@@ -97,7 +97,7 @@ class SignedWorkflowIT {
     }
 
     @Test
-    void other_secret_is_rejected() {
+    void signature_with_wrong_secret_is_rejected() {
         assertRejected(new RequestSigner("x".repeat(32)).sign(request), "signature_invalid");
     }
 
@@ -113,7 +113,7 @@ class SignedWorkflowIT {
     }
 
     @Test
-    void forged_stored_input_requests_nothing() {
+    void forged_workflow_input_creates_no_refund() {
         var forged = new StoredRefundInput(CALLER, key, "10.00 EUR of " + payment);
 
         assertRejected(forged, "not_found");
@@ -121,7 +121,7 @@ class SignedWorkflowIT {
     }
 
     @Test
-    void bad_field_is_reported_before_the_signature() {
+    void invalid_field_is_reported_before_invalid_signature() {
         RefundRequest signed = signer.sign(request);
 
         assertRejected(withField(request, "currency", "euro"), "body_invalid").hasMessageContaining("currency must be");
@@ -131,7 +131,7 @@ class SignedWorkflowIT {
     }
 
     @Test
-    void guides_python_signature_is_accepted() throws Exception {
+    void documented_python_signature_is_accepted() throws Exception {
         assumeTrue(Processes.findOnPath("python3").isPresent(), "there is no python3 on the PATH");
         Files.writeString(folder.resolve("request.json"), json(withField(request, "reason", "Größe \"M\" 退貨")));
         Files.writeString(folder.resolve("sign.py"), Guide.block("start-a-workflow", "def sign") + """

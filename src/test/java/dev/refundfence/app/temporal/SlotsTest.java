@@ -12,7 +12,7 @@ import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 class SlotsTest {
 
     @Test
-    void provider_that_answers_nothing_fills_its_own_slots_and_no_more() {
+    void unresponsive_provider_fills_only_its_own_worker_slots() {
         // Three seconds to connect, three to read, and the burst.
         assertThat(TemporalConfiguration.maxCallsInFlight(LedgerContract.DEFAULT, 100))
                 .isEqualTo(700);
@@ -22,7 +22,7 @@ class SlotsTest {
 
     /** Without this, all providers would share the SDK's default of 200 slots. */
     @Test
-    void worker_is_given_its_slots() {
+    void worker_uses_configured_slot_count() {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         new AnnotatedBeanDefinitionReader(beans).register(TemporalConfiguration.class);
         new ConfigurationClassPostProcessor().postProcessBeanDefinitionRegistry(beans);

@@ -138,14 +138,14 @@ class StartWorkflowIT {
         assertThatThrownBy(() -> resultOf(rejected))
                 .cause()
                 .hasFieldOrPropertyWithValue("type", "body_invalid")
-                .hasMessageContainingAll("binary/zlib", "payload codec", "a client that has none");
+                .hasMessageContainingAll("binary/zlib", "payload codec", "a client without a codec");
         assertThat(resultOf(start(request("encoded"))).message()).isEqualTo(REFUNDED);
         assertThat(SHOP.movedAtLedger("encoded")).containsExactly(1_000L);
     }
 
     @Test
     @Tag("slow")
-    void run_on_misspelled_task_queue_is_replaced_once_its_key_is_stored() {
+    void workflow_on_misspelled_task_queue_is_replaced() {
         assumeRealTemporal();
         SHOP.capture("misspelled", 8_400, "TWD");
         WorkflowStub stuck =

@@ -92,7 +92,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void periodic_check_only_describes_the_record() {
+    void periodic_check_only_reads_namespace_record() {
         NamespaceGuard guard = guard(store);
         requests.clear();
 
@@ -103,7 +103,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void closed_record_is_written_again() {
+    void closed_namespace_record_is_recreated() {
         record().terminate("by mistake");
 
         guard(store).haltIfNamespaceIsTaken();
@@ -117,7 +117,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void second_database_does_not_start() {
+    void second_database_on_same_namespace_does_not_start() {
         completeRefund("paid", "succeeded");
 
         try (StoreFixture staging = StoreFixture.shared()) {
@@ -134,7 +134,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void second_database_loses_the_race_for_the_record() {
+    void only_one_database_can_claim_namespace() {
         // As if it had looked just before the first database wrote the record.
         nextFailureByRequest.put("DescribeWorkflowExecution", Status.NOT_FOUND);
 
@@ -155,7 +155,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void stored_result_proves_no_loss() throws InterruptedException {
+    void workflow_result_found_in_database_does_not_start_recovery() throws InterruptedException {
         completeRefund(keyOf(store.closedAsSucceeded().jobId()), "succeeded");
 
         assertThat(new CompletedRefunds(client).findNewest(null)).hasSize(1);
@@ -163,7 +163,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void missing_result_starts_recovery_once() throws InterruptedException {
+    void workflow_result_missing_from_database_starts_recovery_once() throws InterruptedException {
         String key = keyOf(store.accepted());
         completeRefund(key, "succeeded");
 
@@ -179,7 +179,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void reads_only_the_newest_results() {
+    void reads_only_newest_workflow_results() {
         for (int i = 0; i <= CompletedRefunds.MAX_RESULTS; i++) {
             completeRefund("key-" + i, "succeeded");
         }
@@ -220,7 +220,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void server_that_cannot_list_is_skipped() throws InterruptedException {
+    void check_is_skipped_if_server_cannot_list_workflows() throws InterruptedException {
         completeRefund("paid", "succeeded");
         nextFailureByRequest.put("ListWorkflowExecutions", Status.UNIMPLEMENTED);
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class TemporalCheckTest {
     @Test
-    void server_inside_the_jvm_is_fit_although_it_cannot_list_search_attributes() {
+    void embedded_server_passes_without_listing_search_attributes() {
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                     .setChannel(server.getChannel())
@@ -49,7 +49,7 @@ class TemporalCheckTest {
     }
 
     @Test
-    void call_at_the_start_may_take_longer_than_a_later_one() {
+    void startup_call_has_longer_timeout() {
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             NoNamespace calls = new NoNamespace(new ArrayList<>());
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
@@ -71,7 +71,7 @@ class TemporalCheckTest {
     }
 
     @Test
-    void startup_waits_for_an_outage_but_not_for_a_wrong_setting() {
+    void startup_waits_during_outage_but_fails_on_wrong_setting() {
         Queue<Status> failures = new ArrayDeque<>();
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
@@ -128,7 +128,7 @@ class TemporalCheckTest {
     /** Simulates a loss of data. Temporal rejects runs that set an unknown attribute. */
     @Test
     @Tag("service")
-    void search_attributes_that_the_server_does_not_know_are_added_while_we_run() {
+    void missing_search_attributes_are_added_at_runtime() {
         assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(TemporalServer.shared().address())

@@ -43,7 +43,7 @@ class TemporalCredentialsTest {
     }
 
     @Test
-    void api_key_is_sent_over_tls_wherever_it_was_set() {
+    void api_key_always_enables_tls() {
         assertThat(sent(options(new TemporalCredentials(settings(Map.of("api-key", "of-spring")), Map.of()))))
                 .contains("TLS true", "Bearer of-spring");
         assertThat(sent(options(new TemporalCredentials(settings(Map.of()), Map.of("TEMPORAL_API_KEY", "of-env")))))
@@ -53,7 +53,7 @@ class TemporalCredentialsTest {
     }
 
     @Test
-    void two_keys_are_rejected() {
+    void rejects_two_api_keys() {
         assertThatThrownBy(() ->
                         new TemporalCredentials(settings(Map.of("api-key", "one")), Map.of("TEMPORAL_API_KEY", "two")))
                 .hasMessageContaining("set twice");
@@ -72,7 +72,7 @@ class TemporalCredentialsTest {
     @Test
     @Tag("slow")
     @Tag("service")
-    void next_connection_uses_the_renewed_files(@TempDir Path folder) throws Exception {
+    void next_connection_uses_renewed_certificate_files(@TempDir Path folder) throws Exception {
         Path certificate = folder.resolve("tls.crt");
         Path key = folder.resolve("tls.key");
         Path ca = folder.resolve("ca.crt");
@@ -123,7 +123,7 @@ class TemporalCredentialsTest {
 
     @Test
     @Tag("slow")
-    void expiry_is_announced_and_then_reported(@TempDir Path folder) throws Exception {
+    void warns_before_certificate_expires_and_reports_expiry(@TempDir Path folder) throws Exception {
         Path certificate = folder.resolve("tls.crt");
         Path key = folder.resolve("tls.key");
         Binder settings = settings(Map.of("mtls.cert-chain-file", "" + certificate, "mtls.key-file", "" + key));

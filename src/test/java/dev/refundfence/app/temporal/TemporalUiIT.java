@@ -113,7 +113,7 @@ class TemporalUiIT {
             Waits.await().until(received::isDone);
 
             ui.open(workflowId("RMA-1"))
-                    .assertShows("30.00 EUR of order-RMA-1 at stripe, attempt 1")
+                    .assertShows("30.00 EUR for order-RMA-1 at stripe, attempt 1")
                     .saveScreenshot("hanging-send");
             assertThat(run("RMA-1").describe().getRawDescription().getPendingActivitiesList())
                     .extracting(activity -> activity.getActivityType().getName())
@@ -128,12 +128,12 @@ class TemporalUiIT {
     }
 
     @Test
-    void shows_a_lost_response_and_refuses_to_cancel_it() {
+    void shows_lost_response_and_rejects_cancel() {
         stripe.injectFaults(atStripe("RMA-2"), FakeProvider.Fault.RESPONSE_IS_LOST);
         WorkflowExecution first = startRefund("RMA-2");
         awaitWaitingFor("RMA-2", "provider");
         ui.open(workflowId("RMA-2"))
-                .assertShows("30.00 EUR of order-RMA-2 at stripe, attempt 1", "Next: reconcile", "outcome unknown")
+                .assertShows("30.00 EUR for order-RMA-2 at stripe, attempt 1", "Next: reconcile", "outcome unknown")
                 .saveScreenshot("lost-response");
 
         ui.requestCancellation();
@@ -153,7 +153,7 @@ class TemporalUiIT {
         awaitWaitingFor("RMA-7", "review_fix_and_resend");
 
         ui.open(workflowId("RMA-7"))
-                .assertShows("30.00 EUR of order-RMA-7 at stripe, attempt 1", "Needs review", "account_invalid")
+                .assertShows("30.00 EUR for order-RMA-7 at stripe, attempt 1", "Needs review", "account_invalid")
                 .saveScreenshot("review");
         assertThat(amountsPaid("RMA-7")).isEmpty();
         try (DeskBrowser desk = logInAtDesk()) {
@@ -220,7 +220,7 @@ class TemporalUiIT {
     void reset_retries_a_rejected_request_from_the_start_form() throws IOException {
         String input = Guide.block("start-a-workflow", "{\"caller\": \"shop\", \"operationKey\": \"RMA-102");
         ui.startWorkflow(workflowId("RMA-102"), input);
-        ui.open(workflowId("RMA-102")).assertShows("Failed", "This request stored no refund");
+        ui.open(workflowId("RMA-102")).assertShows("Failed", "This request did not create a refund");
         WorkflowExecution rejected = run("RMA-102").describe().getExecution();
         registerPayment("4711");
 

@@ -70,8 +70,8 @@ class WorkersTest {
     }
 
     @Test
-    void stop_waits_for_a_send_in_flight() {
-        provider.answersNext(send -> {
+    void shutdown_waits_for_send_in_progress() {
+        provider.onNextCall(send -> {
             Waits.await().until(stopping::isShutdown);
             return provider.carryOut(send);
         });

@@ -90,7 +90,7 @@ class AccessMatrixIT {
     }
 
     @Test
-    void every_route_answers_every_sender_as_recorded() throws IOException, InterruptedException {
+    void every_route_enforces_expected_access_per_role() throws IOException, InterruptedException {
         Map<String, Function<Call, HttpRequest.Builder>> senders = senders();
         StringBuilder matrix = new StringBuilder("Senders: " + String.join(" ", senders.keySet()) + "\n");
         for (Call call : calls()) {

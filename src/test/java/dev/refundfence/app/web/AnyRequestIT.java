@@ -78,7 +78,7 @@ class AnyRequestIT {
 
     @Test
     @Order(1)
-    void any_request_of_a_caller_is_answered_as_documented() throws Exception {
+    void caller_api_responses_match_documentation() throws Exception {
         run("/v3/api-docs", Map.of("REFUNDS_SECRET", shop.secret()), List.of());
 
         assertThat(shop.get("/v1/refunds").body().path("items"))
@@ -88,7 +88,7 @@ class AnyRequestIT {
 
     @Test
     @Order(2)
-    void any_request_of_an_operator_is_answered_as_documented() throws Exception {
+    void operator_api_responses_match_documentation() throws Exception {
         runAsOperator(
                 "exclude",
                 Stream.concat(PAUSE_AND_ERASE.stream(), START_AND_END_RECOVERY.stream())
@@ -97,13 +97,13 @@ class AnyRequestIT {
 
     @Test
     @Order(3)
-    void any_request_to_pause_or_erase_is_answered_as_documented() throws Exception {
+    void pause_and_erase_responses_match_documentation() throws Exception {
         runAsOperator("include", PAUSE_AND_ERASE);
     }
 
     @Test
     @Order(4)
-    void any_request_to_start_or_end_recovery_is_answered_as_documented() throws Exception {
+    void recovery_responses_match_documentation() throws Exception {
         runAsOperator("include", START_AND_END_RECOVERY);
     }
 

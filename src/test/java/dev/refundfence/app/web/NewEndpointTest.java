@@ -93,7 +93,7 @@ class NewEndpointTest {
         "/desk/login/new,  /desk/login?why=",
         "/anywhere/else,   access_denied"
     })
-    void a_handler_without_a_rule_is_denied_even_to_an_operator_with_every_role(String path, String rejection) {
+    void endpoint_without_access_rule_denies_every_role(String path, String rejection) {
         add(path, "withoutRule");
 
         assertThat(RawRequest.call(url, "GET " + path, RawRequest.password(ANN), RawRequest.session(url, ANN)))
@@ -110,7 +110,7 @@ class NewEndpointTest {
     }
 
     @Test
-    void a_rule_may_name_an_argument() {
+    void access_rule_can_refer_to_method_argument() {
         add(PATH, "payLittle");
 
         assertThat(post(VIEWER, "{\"amount_minor\":9}")).endsWith("paid 9");
@@ -124,9 +124,9 @@ class NewEndpointTest {
             {"amount_minor":5.9}       | amount_minor is missing or must be a whole number
             {"amount_minor":5,"all":1} | the field all is not known
             {"amount_minor":0}         | "amount_minor must be greater than 0","code":"body_invalid"
-            ''                         | the body must be one JSON object
+            ''                         | the body must be a JSON object
             """)
-    void a_body_is_strict_and_a_header_asks_for_no_idempotency_key(String body, String answer) {
+    void body_is_strictly_parsed_without_requiring_idempotency_key(String body, String answer) {
         add(PATH, "pay");
 
         assertThat(post(ANN, body)).contains(answer);
@@ -137,11 +137,11 @@ class NewEndpointTest {
             limit=10 | limit must be less than or equal to 9
             limit=x  | limit must be a whole number
             limit=   | 'limit' is empty
-            limt=1   | 'limt' is not known; known are days, limit, provider
+            limt=1   | 'limt' is not known; the valid parameters are days, limit, provider
             days=0   | days must be greater than 0
             days=x   | days must be a whole number
             """, quoteCharacter = '`')
-    void a_wrong_parameter_is_rejected_by_name(String query, String detail) {
+    void invalid_parameter_error_identifies_parameter(String query, String detail) {
         add(PATH, "list");
 
         assertThat(RawRequest.call(url, "GET " + PATH + "?" + query, RawRequest.password(ANN)))
@@ -150,7 +150,7 @@ class NewEndpointTest {
     }
 
     @Test
-    void a_header_does_not_stand_in_for_a_parameter() {
+    void header_cannot_replace_query_parameter() {
         add(PATH, "list");
 
         assertThat(RawRequest.call(url, "GET " + PATH, RawRequest.password(ANN), "Provider: stripe"))
@@ -158,7 +158,7 @@ class NewEndpointTest {
     }
 
     @Test
-    void springs_own_rejection_gets_our_form() {
+    void spring_errors_use_standard_error_format() {
         add(PATH, "missing");
 
         assertThat(RawRequest.call(url, "GET " + PATH, RawRequest.password(ANN)))
@@ -175,7 +175,7 @@ class NewEndpointTest {
                 "/desk/reconciliation/statement?id=1&a%00=1",
                 "/desk/reconciliation/statement?id=1&since%5Bx%5D=1"
             })
-    void an_illegal_character_in_a_parameters_name_is_the_senders_error(String address) {
+    void illegal_character_in_parameter_name_is_client_error(String address) {
         assertThat(RawRequest.call(url, "GET " + address, RawRequest.password(ANN), RawRequest.session(url, ANN)))
                 .startsWith("HTTP/1.1 400");
     }

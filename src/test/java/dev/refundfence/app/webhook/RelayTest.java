@@ -50,7 +50,7 @@ class RelayTest {
     }
 
     @Test
-    void events_arrive_in_order_with_their_state_and_without_callers_text() {
+    void events_arrive_in_order_without_callers_free_text() {
         scene.acceptedAndCancelled("refund-1");
         while (relay.deliverPage()) {}
         assertThat(receiver.arrivals)
@@ -68,7 +68,7 @@ class RelayTest {
     }
 
     @Test
-    void event_whose_receiver_fails_after_taking_it_comes_again_and_the_next_one_only_after_it() {
+    void failed_event_is_redelivered_before_next_event() {
         scene.acceptedAndCancelled("refund-1");
         receiver.behaviour = Receiver.status(500);
         relay.deliverPage();
@@ -82,7 +82,7 @@ class RelayTest {
     }
 
     @Test
-    void event_that_three_days_did_not_deliver_is_dead_lets_the_next_one_go_and_can_be_sent_once_more() {
+    void event_becomes_undeliverable_after_three_days() {
         scene.acceptedAndCancelled("refund-1");
         receiver.behaviour = Receiver.status(500);
         relay.deliverPage();
@@ -93,16 +93,16 @@ class RelayTest {
         while (relay.deliverPage()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted dead 2", "refund.cancelled delivered 1");
         UndeliveredEvents undelivered = new UndeliveredEvents(scene.transactions);
-        List<String> dead = undelivered.dead(null, 10).stream()
+        List<String> dead = undelivered.undeliverable(null, 10).stream()
                 .map(UndeliveredEvent::eventId)
                 .toList();
-        undelivered.retryDeadEvents(dead, "ann", "the receiver is back");
+        undelivered.retryUndeliverable(dead, "ann", "the receiver is back");
         while (relay.deliverPage()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted delivered 1", "refund.cancelled delivered 1");
     }
 
     @Test
-    void relay_that_dies_between_sending_and_marking_costs_its_hold_and_loses_nothing() {
+    void crash_after_sending_loses_no_event() {
         scene.acceptedAndCancelled("refund-1");
         Relay dies = scene.relay(receiver, (webhook, event) -> {
             courier.send(webhook, event);
@@ -117,13 +117,13 @@ class RelayTest {
     }
 
     @Test
-    void relay_whose_database_is_away_ends_its_round_and_asks_again_in_the_next() {
+    void relay_retries_after_database_outage() {
         scene.close();
         assertThat(relay.deliverPage()).isFalse();
     }
 
     @Test
-    void two_instances_deliver_each_refunds_events_in_order_and_one_at_a_time() throws InterruptedException {
+    void two_instances_deliver_each_refunds_events_in_order() throws InterruptedException {
         twoInstancesDeliver(200);
     }
 

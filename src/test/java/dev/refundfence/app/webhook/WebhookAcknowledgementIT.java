@@ -67,10 +67,9 @@ class WebhookAcknowledgementIT {
     @CsvSource(delimiter = '|', textBlock = """
             application/x-www-form-urlencoded | live=false&eventCode=REFUND&success=true&value=500 | method to JSON
             text/xml                          | <soap:Envelope><eventCode>REFUND</eventCode>       | method to JSON
-            application/json                  | {"live":"false","notificationItems":[{"Notifi      | cut off
+            application/json                  | {"live":"false","notificationItems":[{"Notifi      | truncated
             """)
-    void adyens_webhook_in_another_format_is_rejected_so_that_adyen_repeats_it(String type, String body, String cause)
-            throws Exception {
+    void adyen_webhook_in_wrong_format_is_rejected(String type, String body, String cause) throws Exception {
         Map<String, String> headers = new HashMap<>(ADYEN.signedWebhook(body).headers());
         headers.put("content-type", type);
 
@@ -88,7 +87,7 @@ class WebhookAcknowledgementIT {
             mollie | {"id":"event_new","type":"payment.charged_back","entityId":"tr_new"}
             stripe | {"id":"evt_new","type":"payment_intent.reversed"}
             """)
-    void an_event_that_is_not_understood_is_stored_whole(String provider, String event) throws Exception {
+    void unrecognized_event_is_stored_in_full(String provider, String event) throws Exception {
         assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
 
         assertThat(shop.updates
@@ -133,7 +132,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void each_item_of_a_delivery_goes_to_its_own_account() throws Exception {
+    void each_webhook_item_goes_to_its_own_account() throws Exception {
         String ours = register(10_000);
         String uk = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         shop.register(uk, new Payment.ProviderRef("adyenuk", "ShopUK/test", uk), new Money(10_000, "EUR"));
@@ -148,7 +147,7 @@ class WebhookAcknowledgementIT {
 
         assertThat(List.of(refundable(ours), refundable(uk))).containsExactly("8000", "7000");
         assertThat(orphansPage())
-                .contains("OFFRANCE", "Adyen · from another account: ShopFR/test")
+                .contains("OFFRANCE", "Adyen · from a different provider account: ShopFR/test")
                 .doesNotContain("OFTHEUK");
     }
 
@@ -166,7 +165,7 @@ class WebhookAcknowledgementIT {
             {"id":"chb_unknown","paymentId":"tr_unknown","amount":{"value":"5.00","currency":"EUR"}}}}
             paypal | TAKENBACK01 | {"event_type":"PAYMENT.CAPTURE.REVERSED","resource":{"id":"TAKENBACK01"}}
             """)
-    void money_that_fits_no_registered_payment_is_listed(String provider, String id, String event) throws Exception {
+    void event_for_unregistered_payment_is_listed(String provider, String id, String event) throws Exception {
         assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
 
         assertThat(orphansPage()).contains(id);
@@ -176,7 +175,7 @@ class WebhookAcknowledgementIT {
     void a_chargeback_is_listed_until_its_payment_is_registered() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         post("adyen", ADYEN.signedWebhook(event(payment, "SECOND_CHARGEBACK", "true", 4_000)));
-        assertThat(orphansPage()).contains(payment, "Adyen · refund or dispute of a payment that is not registered");
+        assertThat(orphansPage()).contains(payment, "Adyen · refund or dispute for an unregistered payment");
 
         register(payment, 10_000);
 
@@ -185,7 +184,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void an_unsigned_item_that_we_ignore_does_not_hold_up_the_refund_beside_it() throws Exception {
+    void ignored_unsigned_item_does_not_block_refund_event() throws Exception {
         String payment = register(10_000);
         String refund = event(payment, "REFUND", "true", 2_000);
         String report = """
@@ -197,14 +196,14 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void a_large_event_that_we_ignore_is_acknowledged() throws Exception {
+    void large_ignored_event_is_acknowledged() throws Exception {
         String invoice = "{\"id\":\"evt_large\",\"type\":\"invoice.paid\",\"lines\":\"" + "x".repeat(400_000) + "\"}";
 
         assertThat(post("stripe", SharedStack.STRIPE.signedWebhook(invoice))).isEqualTo(204);
     }
 
     @Test
-    void mollies_classic_webhook_is_acknowledged_although_it_has_no_signature() throws Exception {
+    void unsigned_classic_mollie_webhook_is_acknowledged() throws Exception {
         var classic = new Webhook(Map.of("content-type", "application/x-www-form-urlencoded"), "id=tr_WDqYK6vllg");
 
         assertThat(post("mollie", classic)).isEqualTo(200);
@@ -219,8 +218,7 @@ class WebhookAcknowledgementIT {
         "EXPIRE, true, 10000",
         "AUTHORISATION, false, 10000"
     })
-    void a_payment_that_adyen_never_collected_cannot_be_refunded(String code, String success, long minor)
-            throws Exception {
+    void uncaptured_adyen_payment_cannot_be_refunded(String code, String success, long minor) throws Exception {
         String payment = register(10_000);
 
         assertThat(post("adyen", ADYEN.signedWebhook(event(payment, code, success, minor))))
@@ -232,7 +230,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void a_cancellation_from_before_the_registration_counts_too_and_the_desk_names_it() throws Exception {
+    void payment_cancellation_before_registration_still_blocks_refunds() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 10_000)));
 
@@ -244,11 +242,11 @@ class WebhookAcknowledgementIT {
                         url,
                         "GET /desk/payment?caller=" + CALLER + "&id=" + payment,
                         RawRequest.session(url, SharedStack.VIEWER)))
-                .contains("Never collected, says the provider (CANCELLATION)");
+                .contains("The provider reports that this amount was never collected (CANCELLATION)");
     }
 
     @Test
-    void the_end_of_what_a_partial_capture_left_over_stops_no_refund() throws Exception {
+    void expiry_of_uncaptured_remainder_does_not_block_refund() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 4_000)));
         register(payment, 6_000);
@@ -269,7 +267,7 @@ class WebhookAcknowledgementIT {
         "true, 4000, Transaction Recaptured, 0",
         "true, 10000, '', 0"
     })
-    void a_failed_capture_stops_refunds_only_until_adyen_has_recaptured_that_amount(
+    void failed_capture_blocks_refunds_until_adyen_recaptures(
             boolean registeredFirst, long minor, String reason, String refundable) throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         if (registeredFirst) {

@@ -20,9 +20,9 @@ import picocli.CommandLine.ScopeType;
         sortOptions = false,
         showDefaultValues = true,
         usageHelpWidth = 120,
-        description = "Measures the product against two naive workflows; docs/explanation/benchmark.md says how.",
+        description = "Benchmarks Refund Fence against two naive workflows. See docs/explanation/benchmark.md.",
         footer = {
-            "%nTo profile (a killed JVM writes no recording):",
+            "%nTo profile, skip the crash test, because a killed JVM writes no recording:",
             "  ./refunds bench --only product --skip crash --product-jvm=-XX:StartFlightRecording=filename=product.jfr"
         })
 public final class BenchCommand implements Callable<Integer> {
@@ -33,7 +33,11 @@ public final class BenchCommand implements Callable<Integer> {
         CRASH
     }
 
-    @Option(names = "--only", split = ",", paramLabel = "NAME", description = "The contenders to run.")
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "NAME",
+            description = "The implementations to run; product is Refund Fence.")
     Set<Design> designs = EnumSet.allOf(Design.class);
 
     @Option(
@@ -43,21 +47,22 @@ public final class BenchCommand implements Callable<Integer> {
             description = "The measurements to skip: any of throughput, latency, crash.")
     Set<Measurement> skippedMeasurements = EnumSet.noneOf(Measurement.class);
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "The warm-up time, for all contenders together.")
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            description = "The total warm-up time for all implementations.")
     int warmUpSeconds = 90;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Rounds of throughput and latency.")
+    @Option(names = "--rounds", paramLabel = "N", description = "The number of throughput and latency rounds.")
     int rounds = 3;
 
     @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
-            description = "Seconds of full load for each contender and round.")
+            description = "Seconds of full load per implementation and round.")
     int secondsPerRound = 8;
 
-    @Option(
-            names = "--default-compilers",
-            description = "Leave the JIT compilers as they are in production, which 'day' always does.")
+    @Option(names = "--default-compilers", description = "Use the JVM's default JIT compilers, as in production.")
     boolean defaultCompilers;
 
     @Option(
@@ -77,7 +82,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--product-jvm",
             scope = ScopeType.INHERIT,
             paramLabel = "OPTION",
-            description = "One more JVM option for the product.")
+            description = "An extra JVM option for Refund Fence.")
     List<String> productJvmOptions = new ArrayList<>();
 
     @Option(
@@ -85,13 +90,13 @@ public final class BenchCommand implements Callable<Integer> {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             showDefaultValue = Visibility.NEVER,
-            description = "The build of the product to measure; by default this one.")
+            description = "The Refund Fence jar to measure (default: this build).")
     Path productJar = Folders.home().resolve("src/target/refunds-exec.jar");
 
     @Option(
             names = "--write",
             scope = ScopeType.INHERIT,
-            description = "Put the table and its picture into docs/explanation/benchmark.md.")
+            description = "Write the results into docs/explanation/benchmark.md.")
     boolean writeToDocs;
 
     @Override

@@ -46,7 +46,7 @@ final class BenchHttp {
     String postExpectingCreated(String url, String key, String json) throws IOException, InterruptedException {
         HttpResponse<String> answer = sendSigned("POST", url, key, JSON_TYPE, json);
         if (answer.statusCode() != 201) {
-            throw new IOException(url + " answered " + answer.statusCode() + " " + answer.body() + " for " + key);
+            throw new IOException(url + " returned " + answer.statusCode() + " " + answer.body() + " for " + key);
         }
         return answer.body();
     }

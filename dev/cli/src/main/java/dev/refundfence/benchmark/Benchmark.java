@@ -154,7 +154,7 @@ final class Benchmark {
         figures.put(Metric.IDLE_CONTENDERS_CPU, 100 * othersMillis / (1000 * seconds));
         figures.putAll(load.contender.temporal.sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE));
         servers.progress.say(String.format(
-                Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
+                Locale.ROOT, "  %s: %.1f refunds per second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;
     }
 

@@ -34,7 +34,7 @@ final class ContenderTemporal {
                     TemporalServer.start(progress, new TemporalOptions(folder, 0, 0, TemporalOptions.Storage.MEMORY));
             if (server.isEmbedded()) {
                 throw new ServiceMissingException(
-                        "Temporal's test server cannot be measured; put temporal on the PATH");
+                        "the benchmark cannot use Temporal's embedded test server; put the temporal CLI on the PATH");
             }
             address = server.address();
             processes = List.of(Cpu.findServerProcess(address));

@@ -13,9 +13,9 @@ import picocli.CommandLine.ParentCommand;
         showDefaultValues = true,
         usageHelpWidth = 120,
         description = {
-            "Measures the refund of a Stripe export, from its upload to the last refund.",
-            "The fake Stripe is slow, sends webhooks, and limits each endpoint. Near the end, others take most of that limit.",
-            "The exit status is 1 if a payment was not refunded exactly once, or a refund needed a person."
+            "Measures how long a large batch takes, from upload to the last refund.",
+            "The fake Stripe is slow and rate-limited. Near the end, other traffic uses most of the rate limit.",
+            "Exits with status 1 if a payment was not refunded exactly once, or if a refund needed review."
         })
 final class DayCommand implements Callable<Integer> {
 
@@ -25,13 +25,13 @@ final class DayCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "Requests a second for each endpoint. The default is Stripe's limit.")
+            description = "The fake Stripe's limit, in requests per second for each endpoint.")
     int endpointLimit = 25;
 
     @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
-            description = "How long the refunds should take at that limit, before others take most of it.")
+            description = "How long the refunds should take at that limit, before the other traffic starts.")
     int seconds = 100;
 
     @Override

@@ -60,27 +60,27 @@ record DayReport(
                 .filter(call -> call.isSend() && call.status() == 200)
                 .count();
         List<Call> saleCalls = callsIn(sale.from() + TIME_TO_SLOW_DOWN.toNanos(), sale.until());
-        return "| | measured | wanted |\n|---|--:|--:|\n"
+        return "| | measured | target |\n|---|--:|--:|\n"
                 + row("**the check** of " + lines + " lines", "", round(check.seconds(), 1) + " s")
-                + row("requests a line", "at most 1.1", round((double) checkCalls.size() / lines, 2))
-                + row("share of its endpoint's limit", "70 % or more", round(share(atBusiestEndpoint, check), 0) + " %")
+                + row("requests per line", "at most 1.1", round((double) checkCalls.size() / lines, 2))
+                + row("share of the endpoint's limit", "70 % or more", round(share(atBusiestEndpoint, check), 0) + " %")
                 + row("**the refunds**, from the batch's start until the sale", "", round(refunds.seconds(), 1) + " s")
-                + row("refunds a second, with the single ones", "", round(paid / refunds.seconds(), 1))
+                + row("refunds per second, including single refunds", "", round(paid / refunds.seconds(), 1))
                 + row("share of what Stripe allows", "90 % or more", round(share(paid, refunds), 0) + " %")
-                + row("requests a refund", "", round((double) refundCalls.size() / paid, 2))
+                + row("requests per refund", "", round((double) refundCalls.size() / paid, 2))
                 + row("requests rejected", "", describeRejections(refundCalls))
-                + row("processors busy", "", round(100 * refunds.cpuLoad(), 0) + " %")
-                + row("**single refunds** reach Stripe after, median", "", round(singleWaits.median(), 1) + " s")
+                + row("CPU usage", "", round(100 * refunds.cpuLoad(), 0) + " %")
+                + row("**single refunds**, median time to reach Stripe", "", round(singleWaits.median(), 1) + " s")
                 + row("slowest", "within 3 s", round(singleWaits.percentile(100), 1) + " s")
                 + row("**the sale**, until the last refund", "", round(sale.seconds(), 1) + " s")
                 + row("requests rejected after ten seconds", "under 10 %", describeRejections(saleCalls))
                 + row("**paid twice**", "0", "" + money.paidTwice())
                 + row("**unpaid**", "0", "" + money.unpaid())
-                + row("**needed a person**", "0", "" + money.reviewsAndCases())
+                + row("**needed review**", "0", "" + money.reviewsAndCases())
                 + String.format(
                         Locale.ROOT,
                         "%nStripe's limit: %d requests a second for each endpoint, of which the sale leaves %.0f %%."
-                                + " Ours: %d.%nAnswered during the check: %s. During the refunds: %s.",
+                                + " Our configured limit: %d.%nRequests during the check: %s. During the refunds: %s.",
                         endpointLimit,
                         100 * SHARE_LEFT,
                         2 * endpointLimit,

@@ -75,7 +75,8 @@ final class DayRun {
         // A single refund that met the sale's 429s would show the sale's wait, and not the batch's.
         Wait.until("the single refunds have reached Stripe", 20, this::haveSinglesArrived);
         stripe.limits.shrinkTo(DayReport.SHARE_LEFT);
-        Period sale = measure("others take most of the limit", false, () -> awaitPaid(tickets, tickets.size()));
+        Period sale =
+                measure("other traffic uses most of the rate limit", false, () -> awaitPaid(tickets, tickets.size()));
         awaitEnd();
 
         long reviewsAndCases = servers.database.countManualReviewsAndCases();

@@ -51,7 +51,7 @@ final class Report {
         double ratio = median(Metric.THROUGHPUT, Design.PRODUCT) / median(Metric.THROUGHPUT, Design.NAIVE);
         if (!Double.isNaN(ratio)) {
             text.append(String.format(
-                    Locale.ROOT, "\nRefund Fence closes %.2f times the naive workflow's refunds a second.\n", ratio));
+                    Locale.ROOT, "\nRefund Fence has %.2f times the throughput of the naive workflow.\n", ratio));
         }
         return text + "\n" + conditionsText;
     }

@@ -70,13 +70,13 @@ final class ApplicationTables implements AutoCloseable {
 
     /**
      * Counts the refunds by their state and their provider calls, as in {@code succeeded: send (unknown), lookup (succeeded)}, the
-     * commonest first. A lookup that only repeats the previous call's result is left out, and a call whose worker died is "cut off".
+     * commonest first. A lookup that only repeats the previous call's result is left out, and a call whose worker died is "interrupted".
      */
     Map<String, Long> countRefundsByCourse() {
         return queryCounts("""
                 WITH calls AS (
                     SELECT job_id, attempt, kind,
-                        CONCAT(IF(kind = 'send', 'send', 'lookup'), ' (', REPLACE(COALESCE(outcome, 'cut off'), '_', ' '), ')') AS label
+                        CONCAT(IF(kind = 'send', 'send', 'lookup'), ' (', REPLACE(COALESCE(outcome, 'interrupted'), '_', ' '), ')') AS label
                     FROM refund_attempts WHERE called_at IS NOT NULL),
                 steps AS (
                     SELECT calls.*, LAG(label) OVER (PARTITION BY job_id ORDER BY attempt) AS previous FROM calls),

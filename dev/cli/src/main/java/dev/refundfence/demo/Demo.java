@@ -36,13 +36,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = {
-            "Runs a batch of refunds through lost responses and a crash, and compares the sums.",
-            "Starts everything it needs, pays the refunds of examples/refunds.csv through a provider that fails on purpose,",
-            "and kills the application half way. It compares what was asked for, what the provider paid and what we booked.",
-            "With the ledger, one worker then stalls, wakes too late and is rejected.",
-            "Exit status 1 if the records differ or anything stays open."
-        })
+        description = "Pays sample refunds through provider faults and a crash. Starts its own servers,"
+                + " and exits with status 1 unless every refund finishes and the totals match.")
 final class Demo implements Callable<Integer> {
 
     private static final String LEDGER = "ledger";
@@ -55,40 +50,35 @@ final class Demo implements Callable<Integer> {
     private static final String WHAT_TO_TRY_NEXT = """
 
             What to try next
-              ./refunds demo --keep              decide two stuck refunds in a browser, and see them in Temporal's UI
-              ./refunds demo --mass              a cancelled event, refunded from one file
-              ./refunds demo --provider stripe   the same faults at a fake for another provider
-              docs/tutorial/first-refund.md      your first refund, from a service of your own
-              docs/explanation/fencing.md        why the late worker could not pay twice, with the SQL
+              ./refunds demo --keep              resolve two stuck refunds in your browser, and see them in the Temporal UI
+              ./refunds demo --mass              refund the tickets of a cancelled event from one file
+              ./refunds demo --provider stripe   run the same faults against a fake Stripe
+              docs/tutorial/first-refund.md      request your first refund from your own service
+              docs/explanation/fencing.md        learn why the stalled worker could not pay twice
             """;
 
     @Option(
             names = "--mass",
-            description = {
-                "A cancelled event instead: one file at the fake Stripe, through lost responses, a kill, a pause and an empty balance,"
-                        + " while single refunds overtake it. Stripe's own count is then compared with the result file."
-            })
+            description = "Refund the tickets of a cancelled event from one file, using a fake Stripe.")
     private boolean mass;
 
     @Option(
             names = "--refunds",
             paramLabel = "N",
-            description = "The first N of the file's 300 lines (" + DEFAULT_REFUNDS
-                    + ", enough for every fault). With --mass, the number of tickets (" + DEFAULT_TICKETS
-                    + ", at least "
-                    + MIN_TICKETS + ").")
+            description = "The number of refunds: at most 300 (default: " + DEFAULT_REFUNDS
+                    + "), or with --mass at least " + MIN_TICKETS + " (default: " + DEFAULT_TICKETS + ").")
     private @Nullable Integer refunds;
 
     @Option(
             names = "--provider",
             paramLabel = "NAME",
-            description = "In place of the ledger, our fake for stripe, adyen, paypal or mollie. No account is needed.")
+            description = "Use our fake of stripe, adyen, paypal or mollie. No account is needed.")
     private String provider = LEDGER;
 
-    @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
+    @Option(names = "--keep", description = "Keep the servers running until Ctrl-C.")
     private boolean keepStack;
 
-    @Option(names = "--no-kill", description = "Do not kill the application on the way.")
+    @Option(names = "--no-kill", description = "Do not kill the application halfway.")
     private boolean noKill;
 
     @Override
@@ -98,7 +88,7 @@ final class Demo implements Callable<Integer> {
             throw new IllegalArgumentException("--refunds must be at least " + least + ", but is " + refundCount());
         }
         if (mass && !List.of(LEDGER, "stripe").contains(provider)) {
-            throw new IllegalArgumentException("--mass runs only at the fake Stripe; leave out --provider");
+            throw new IllegalArgumentException("--mass works only with the fake Stripe; omit --provider");
         }
         return run(System.out, keepStack) ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
@@ -109,7 +99,7 @@ final class Demo implements Callable<Integer> {
 
     /**
      * Runs the demo, and returns whether the requested, paid and recorded refunds agree and none is unfinished. With {@code leaveReviews}
-     * a passed run at the ledger also leaves two refunds in manual review, for the user to decide in the operators' web UI.
+     * a successful run with the ledger also leaves two refunds in manual review, for the user to resolve at the desk.
      */
     boolean run(PrintStream out, boolean leaveReviews) throws IOException {
         StackPlan plan = temporaryStackPlan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
@@ -173,7 +163,7 @@ final class Demo implements Callable<Integer> {
     }
 
     private boolean runMassDemo(CancelledEvent event, Stack stack, Path folder, PrintStream out) throws IOException {
-        out.println("the provider is our own fake of Stripe, and the contract's waits are cut to seconds\n");
+        out.println("using a fake Stripe, with waiting times shortened to seconds\n");
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
             return new MassDemo(stack, event, tables, out)
                     .run(noKill ? Set.of() : Set.of(MassDemo.Phase.SENDS), folder.resolve("festival.result.csv"));
@@ -186,8 +176,7 @@ final class Demo implements Callable<Integer> {
                 .toList();
         List<ShopPayment> payments = ExampleFile.payments(Folders.home().resolve("examples/refunds.csv"));
         if (fake != null) {
-            out.println(
-                    "the provider is our own fake for " + provider + ", and the contract's waits are cut to seconds");
+            out.println("using a fake of " + provider + ", with waiting times shortened to seconds");
             fake.sendWebhooksTo(stack);
             List<ShopPayment> taken = fake.convertPayments(payments);
             return new FaultDemo(stack, fake, !noKill, out).run(DemoFakeProvider.inEuros(requests), taken);
@@ -208,12 +197,12 @@ final class Demo implements Callable<Integer> {
     }
 
     private void printLoginsAndWait(Stack stack, PrintStream out) {
-        out.println("\nthe stack stays up until Ctrl-C:");
+        out.println("\nthe servers keep running until you press Ctrl-C:");
         stack.addresses().forEach((what, where) -> out.printf("  %-14s %s%n", what, where));
         // Printing the passwords is safe: they open only this stack, which listens on loopback and ends with this
         // process.
-        out.println(
-                "\nopen " + stack.applicationUrl() + "/desk and log in; a decision by one is approved by the other:");
+        out.println("\nopen " + stack.applicationUrl()
+                + "/desk and log in; one operator proposes a decision, and the other approves it:");
         for (var operator : List.of(stack.operators().first(), stack.operators().second())) {
             out.printf("  %-16s password %s%n", operator.name(), operator.secret());
         }

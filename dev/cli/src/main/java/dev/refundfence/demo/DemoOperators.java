@@ -55,7 +55,7 @@ final class DemoOperators {
         return openReviews().size();
     }
 
-    /** Resolves every open review by telling the application to ask the provider again for the refund's outcome. */
+    /** Resolves every open review by requesting a new lookup at the provider. */
     void resolveByNewLookup() {
         openReviews().forEach(this::resolveByNewLookup);
     }
@@ -72,7 +72,7 @@ final class DemoOperators {
                 "provider_refund_id", refundId,
                 "moved_minor", request.amount().minor(),
                 "evidence", "the ledger's statement",
-                "reason", "the full amount was paid; only the answer was wrong");
+                "reason", "the full amount was paid; only the response was wrong");
         openReviews().stream()
                 .filter(review -> review.operation_key().equals(request.key()))
                 .forEach(review -> proposeResolution(review, resolution).toBodilessEntity());
@@ -82,7 +82,7 @@ final class DemoOperators {
         Map<String, String> resolution = Map.of(
                 "resolution", "look_up_again",
                 "evidence", "the demo's list of injected faults",
-                "reason", "the provider answers correctly now");
+                "reason", "the provider responds correctly now");
         proposeResolution(review, resolution)
                 // A 409 means that a webhook or a lookup has ended the review since it was listed. If the review opens
                 // again, the next poll finds it.

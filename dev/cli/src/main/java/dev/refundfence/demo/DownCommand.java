@@ -9,10 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /** Stops what {@link UpCommand} started, and nothing else. */
-@Command(
-        name = "down",
-        mixinStandardHelpOptions = true,
-        description = "Stops the stack that `up` started. Its data, secrets and ports are kept.")
+@Command(name = "down", mixinStandardHelpOptions = true, description = "Stops the local stack. Its data is kept.")
 final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -27,8 +24,8 @@ final class DownCommand implements Callable<Integer> {
             progress.say("stopped");
             return ExitStatus.SUCCESS;
         }
-        progress.say(
-                "it has not ended after 2 minutes: see " + LocalStack.folder().resolve("stack.log"));
+        progress.say("the stack is still running after 2 minutes; see "
+                + LocalStack.folder().resolve("stack.log"));
         return ExitStatus.FAILURE;
     }
 }

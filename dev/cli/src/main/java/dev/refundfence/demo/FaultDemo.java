@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /**
  * Requests a shop's refunds at a faulty provider, and kills the application half way. It then compares three independent records: what was
- * requested, what the provider paid, and what the application recorded as paid (booked).
+ * requested, what the provider paid, and what the application recorded as paid.
  *
  * @param kill whether the application is killed and started again half way
  */
@@ -40,7 +40,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     private static final Duration SLOW_RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * Runs the demo, and returns whether the requested, paid and booked refunds agree and none is unfinished.
+     * Runs the demo, and returns whether the requested, paid and recorded refunds agree and none is unfinished.
      *
      * @param shopPayments all payments of the shop; only those that {@code requests} refer to are captured
      */
@@ -63,9 +63,9 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         captures.join();
         out.printf(
                 Locale.ROOT,
-                "It asks for %d refunds, at a provider that fails on purpose.%s%n",
+                "The shop requests %d refunds from a provider that fails on purpose.%s%n",
                 requests.size(),
-                kill ? " Half way, the application is killed during a call." : "");
+                kill ? " Halfway through, the application is killed during a provider call." : "");
         List<FaultScenario> scenarios = plan.apply(payments);
         provider.setFaultScenarios(scenarios);
 
@@ -76,7 +76,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                     .count();
             decideReviewsUntilAllEnded(tables, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
-            // Clears the faults, because one of them hides refunds from the provider's answers, and the report must
+            // Clears the faults, because one of them hides refunds from the provider's responses, and the report must
             // count those too.
             provider.setFaultScenarios(List.of());
             Map<String, String> currencies =
@@ -97,7 +97,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     }
 
     /**
-     * Leaves two refunds in manual review, by making the provider response with wrong amounts. One waits for an operator's decision, and the
+     * Leaves two refunds in manual review, by making the provider respond with wrong amounts. One waits for an operator's decision, and the
      * other for a second operator to approve a decision.
      */
     void leaveTwoRefundsInReview() {
@@ -125,7 +125,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         operators.proposeConfirmingPaid(requests.getLast());
         out.printf(
                 Locale.ROOT,
-                "%n%d more refunds are left waiting for a person at the desk%n",
+                "%n%d more refunds are waiting for your review at the desk%n",
                 operators.openReviewCount());
     }
 
@@ -168,7 +168,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         DemoOperators operators = new DemoOperators(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
-        try (ProgressDisplay bar = new ProgressDisplay("closing", accepted.size())) {
+        try (ProgressDisplay bar = new ProgressDisplay("finishing", accepted.size())) {
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = tables.countRefundsByState();
                 bar.stepTo(accepted.size() - Report.countUnfinished(states));
@@ -181,7 +181,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 // On a busy machine, Temporal's embedded test server can reject a workflow run's tasks for ever
                 // ("invalid history builder state"). The application replaces a terminated run.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
-                    out.println("the embedded Temporal server may have lost track of a run: starting new runs");
+                    out.println("the embedded Temporal server may be stuck; restarting the workflows");
                     terminateRuns(accepted);
                     stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
                 }
@@ -211,7 +211,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     }
 
     private void printFaults(List<FaultScenario> scenarios, Iterator<Long> injectionCounts) {
-        out.printf("%nWhat went wrong, and how often. One refund can meet several faults.%n");
+        out.printf("%nFaults injected (one refund can have several)%n");
         for (FaultScenario scenario : scenarios) {
             long times = scenario.faults().stream()
                     .mapToLong(fault -> injectionCounts.next())
@@ -220,15 +220,15 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
             printRow(times, scenario.description());
         }
         if (kill) {
-            printRow(1, "kill of the application");
+            printRow(1, "application killed");
         }
     }
 
     private void printCourses(Map<String, Long> refundsByCourse) {
-        out.printf("%nHow the refunds ended, and the calls that we recorded for them%n");
+        out.printf("%nFinal state of the refunds, and the provider calls made for them%n");
         refundsByCourse.forEach((course, refunds) -> printRow(refunds, course));
         out.println(
-                "A second send has the first one's key. What no call has told us came from a webhook or an operator.");
+                "A resend uses the same idempotency key. If no call shows the final state, it came from a webhook or an operator.");
     }
 
     private void printRow(long count, String text) {

@@ -20,7 +20,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
     private static final int LATE_RESPONSE_MILLIS = 4_000;
     private static final int HIDE_REFUND_MILLIS = 8_000;
     private static final int INSTANT_RETURN_MILLIS = 1;
-    // The delay until a paid refund's money comes back: after the provider's response, but while the demo is still
+    // The delay until the bank returns a paid refund: after the provider's response, but while the demo is still
     // running.
     private static final int LATER_RETURN_MILLIS = 5_000;
 
@@ -31,10 +31,10 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
     /** The demo's scenarios. Some hit every n-th request; the others each hit one of {@code payments}. */
     static List<FaultScenario> all(List<NewRefund> requests, List<ShopPayment> payments, boolean hasLookup) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
-                new FaultScenario(Map.of("do", "cut_response", "every", 10), "responses cut after the money moved"),
+                new FaultScenario(Map.of("do", "cut_response", "every", 10), "response lost after the provider paid"),
                 new FaultScenario(
                         Map.of("do", "delay_after", "ms", LATE_RESPONSE_MILLIS, "every", 37),
-                        "answers that came too late")));
+                        "response arrived after the timeout")));
         List<String> single = paymentsWithOneRefund(requests, payments);
         if (single.size() >= 5) {
             scenarios.addAll(oneTimeScenarios(single));
@@ -53,13 +53,13 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
                         List.of(
                                 Map.of("do", "hide", "ms", HIDE_REFUND_MILLIS, "for_ref_tx", debits.get(0), "times", 1),
                                 Map.of("do", "cut_response", "for_ref_tx", debits.get(0), "times", 1)),
-                        "response cut, and hidden from lookups"),
+                        "response lost, and refund missing from lookups"),
                 new FaultScenario(
                         Map.of("do", "wrong_amount", "by_minor", 1, "for_ref_tx", debits.get(1), "times", 1),
-                        "answer with a wrong amount"),
+                        "response with a wrong amount"),
                 new FaultScenario(
                         Map.of("do", "return", "ms", LATER_RETURN_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
-                        "refund whose money came back"),
+                        "refund returned by the bank"),
                 new FaultScenario(
                         List.of(
                                 Map.of(
@@ -72,12 +72,12 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
                                         "times",
                                         1),
                                 Map.of("do", "cut_response", "for_ref_tx", debits.get(3), "times", 1)),
-                        "response cut, and the money back at once"),
+                        "response lost, and refund returned immediately"),
                 // The 502 is tied to one payment. If it hit every n-th request, it could replace a response that one of
                 // the scenarios above needs.
                 new FaultScenario(
                         Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
-                        "\"502\" for what was carried out"));
+                        "HTTP 502 after the provider paid"));
     }
 
     /** The provider's ids of the payments with exactly one refund, so that a fault for such a payment affects only that refund. */
@@ -108,7 +108,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
                                 1),
                         Map.of("do", "hide", "for_ref_tx", payment.idAtProvider(), "times", 1),
                         Map.of("do", "webhook_never", "for_ref_tx", payment.idAtProvider())),
-                "answer with a wrong amount");
+                "response with a wrong amount");
     }
 
     boolean simulatesBankReturn() {

@@ -10,7 +10,7 @@ interface FaultyProvider {
     /** Captures the payment at the provider. Idempotent. */
     void capture(ShopPayment payment);
 
-    /** Whether the provider can be asked what became of a refund. */
+    /** Whether the provider supports looking up a refund's status. */
     default boolean hasLookup() {
         return true;
     }
@@ -21,9 +21,9 @@ interface FaultyProvider {
     /** How often each fault was injected, in the order of the scenarios. */
     List<Long> injectionCounts();
 
-    /** Totals by payment id the refunds that were paid, without those whose money came back. */
+    /** Totals by payment id the refunds that were paid, without those that the bank returned. */
     Map<String, RefundTotal> paidByPayment(List<ShopPayment> payments);
 
-    /** Totals by payment id the refunds that were paid, but whose money then came back. */
+    /** Totals by payment id the refunds that were paid, and then returned by the bank. */
     Map<String, RefundTotal> returnedByPayment(List<ShopPayment> payments);
 }

@@ -15,9 +15,9 @@ import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
@@ -60,7 +60,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
 
     /** Runs the demo. Returns whether A's late response was kept as evidence, A's update was rejected, and the refund was paid once. */
     boolean run() {
-        out.printf("%nOne worker stalls, and wakes too late%n");
+        out.printf("%nA worker stalls, and another takes over%n");
         ledger.capture(PAYMENT);
         ledger.setFaults(PAYMENT.idAtProvider(), List.of(Map.of("do", "webhook_never")));
         Demo.client(stack)
@@ -84,7 +84,13 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         owner.execute("LOCK TABLES provider_rate_limits WRITE");
         var noLimits = new DailyLimits(Map.of());
         var intake = new RefundIntake(
-                database, any -> provider.contract(), noLimits, Map.of(), AloneLimits.NONE, null, request -> {});
+                database,
+                any -> provider.contract(),
+                noLimits,
+                Map.of(),
+                SingleOperatorLimits.NONE,
+                null,
+                request -> {});
         intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimResult claim = claims.claim(key, UUID.randomUUID(), null);
@@ -101,7 +107,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 "  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n",
                 AMOUNT, fence.attempt());
         out.printf(
-                "  A stalls before it records the response. Its claim keeps others away for %s seconds...%n",
+                "  Worker A stalls before it records the response. Its claim expires after %s seconds...%n",
                 "" + LEASE.toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
@@ -109,22 +115,22 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         out.printf(
-                "  Worker B takes over, and asks the ledger before it sends anything (%s).%n",
+                "  Worker B takes over, and checks with the ledger before sending anything (%s).%n",
                 String.join("; ", tables.describeProviderCalls(PAYMENT_ID)));
 
         FencedCalls.StoreOutcome stored =
                 calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.response()));
         boolean kept = stored == FencedCalls.StoreOutcome.LATE;
-        out.printf("  A wakes, and stores its response: %s.%n", kept ? "kept as evidence" : stored);
+        out.printf("  Worker A wakes up and stores its response: %s.%n", kept ? "kept as evidence" : stored);
         WriteResult written =
                 new FencedWrites(database, "A", any -> provider.contract()).write(fence, Verdict.RESCHEDULE);
-        boolean rejected = written.result() == WriteResult.Result.SUPERSEDED;
+        boolean rejected = written.result() == WriteResult.Status.SUPERSEDED;
         out.printf(
-                "  A writes its result as attempt %s: %s.%n",
-                fence.attempt(), rejected ? "REJECTED, because no row has that attempt any more" : written.result());
+                "  Worker A writes its result as attempt %s: %s.%n",
+                fence.attempt(), rejected ? "REJECTED, because a newer attempt has taken over" : written.result());
         RefundTotal paid = ledger.paidByPayment(List.of(PAYMENT)).getOrDefault(PAYMENT_ID, RefundTotal.ZERO);
         out.printf(
-                "  The refund is %s. Refunds at the ledger: %s, of %s in all.%n",
+                "  The refund is %s. Refunds paid by the ledger: %s, for a total of %s.%n",
                 tables.refundState(PAYMENT_ID), "" + paid.count(), new Money(paid.totalMinor(), AMOUNT.currency()));
         return kept && rejected && paid.equals(new RefundTotal(1, AMOUNT.minor()));
     }

@@ -13,13 +13,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ledger",
         mixinStandardHelpOptions = true,
-        description = "Runs the ledger alone; `ledger verify` recomputes its sums from its entries.",
-        footer = {
-            "Any --key=value is a setting of the ledger, e.g. --server.port=8090. The database is LEDGER_DB_URL with",
-            "LEDGER_DB_USER and LEDGER_DB_PASSWORD, else that of the stack's folder."
-        })
+        description = "Runs only the ledger, our reference provider.",
+        footer = "Uses LEDGER_DB_URL if set, otherwise the local stack's database.")
 final class LedgerSubcommand implements Callable<Integer> {
-    @Parameters(arity = "0..*", paramLabel = "verify|SETTING", description = "verify, or --key=value")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "verify|SETTING",
+            description = "verify checks the ledger's balances;" + " --key=value is a setting.")
     private List<String> arguments = new ArrayList<>();
 
     @Override

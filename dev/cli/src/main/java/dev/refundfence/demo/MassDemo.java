@@ -21,8 +21,9 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /**
- * Refunds the tickets of a {@link CancelledEvent} as one batch (an uploaded CSV file), playing the shop that runs it through the
- * callers' API, and the operator who reports a top-up. Unrelated "single" refunds are requested meanwhile, to show that the batch does not hold them up. Not thread-safe.
+ * Refunds the tickets of a {@link CancelledEvent} as one batch (an uploaded CSV file), acting as the shop that runs the batch and as the
+ * operator who reports a top-up. Unrelated individual refunds are requested meanwhile, to show that the batch does not delay them. Not
+ * thread-safe.
  */
 final class MassDemo {
 
@@ -79,7 +80,7 @@ final class MassDemo {
     /**
      * Runs the batch through kills, a pause and an empty balance at Stripe. Returns whether Stripe has paid every line
      * once, the result file agrees, and operators had to do nothing beyond {@link #EXPECTED_OPERATOR_ACTIONS}. Throws
-     * {@link IllegalStateException} if the batch stands still, or a phase ended before its kill.
+     * {@link IllegalStateException} if the batch stalls, or a phase ended before its kill.
      */
     boolean run(Set<Phase> killPhases, Path result) throws IOException {
         upload();
@@ -90,12 +91,12 @@ final class MassDemo {
         if (killPhases.contains(Phase.ACCEPTANCE)) {
             // Lines are accepted shortly before their sends.
             awaitPercentPaid(10);
-            await("the single refunds", event::haveSinglesReachedStripe);
+            await("the individual refunds", event::haveSinglesReachedStripe);
             killDuring("the acceptance", "accepted_lines", 1);
         }
         awaitPercentPaid(20);
         if (killPhases.contains(Phase.SENDS)) {
-            await("the single refunds", event::haveSinglesReachedStripe);
+            await("the individual refunds", event::haveSinglesReachedStripe);
             stack.application().kill();
             printProgress("kill -9 during the sends, after " + event.ticketsReceivedByStripe() + " lines");
             stack.application().start();
@@ -108,7 +109,7 @@ final class MassDemo {
         Comparison comparison = awaitEndAndCompare(result);
         Map<String, Long> actions = tables.countOperatorActions();
         long reviews = tables.countResolutionsAndCases();
-        out.println("People, by the audit log: " + formatCounts(actions) + ". Decisions of reviews, and cases: "
+        out.println("Operator actions in the audit log: " + formatCounts(actions) + ". Review decisions and cases: "
                 + reviews + ".");
         return comparison.differences() == 0
                 && comparison.atProvider().count() == event.ticketCount
@@ -153,7 +154,7 @@ final class MassDemo {
         stack.application().kill();
         long reached = tables.countBatchLinesDone(batchId, counterColumn);
         if (reached == event.ticketCount) {
-            throw new IllegalStateException(phase + " had ended before the kill; use more lines");
+            throw new IllegalStateException(phase + " finished before the kill; use more lines");
         }
         printProgress("kill -9 during " + phase + ", after " + reached + " lines");
         stack.application().start();
@@ -177,14 +178,15 @@ final class MassDemo {
         }
         long further = event.ticketsReceivedByStripe() - submitted;
         postCommand("resume");
-        printProgress("paused with " + open + " open refunds, and resumed; after those, Stripe got "
-                + SINGLES_DURING_PAUSE + " single refunds and " + further + " further lines");
+        printProgress("paused with " + open + " refunds in progress, then resumed;"
+                + " during the pause, Stripe also received " + SINGLES_DURING_PAUSE
+                + " individual refunds and " + further + " new batch lines");
         return further == 0;
     }
 
     private void requestSingleRefundAndWait() {
         event.requestSingleRefund(stack);
-        await("a single refund", event::haveSinglesReachedStripe);
+        await("an individual refund", event::haveSinglesReachedStripe);
     }
 
     private void emptyBalanceAndTopUp() {
@@ -193,8 +195,8 @@ final class MassDemo {
         int rejected = event.topUp();
         DemoOperators.post(approver, "/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"))
                 .toBodilessEntity();
-        printProgress("the balance ran out, and the batch paused itself after " + rejected
-                + " rejections; one top-up is reported");
+        printProgress("the Stripe balance ran out, and the batch paused automatically after " + rejected
+                + " declines; an operator reported a top-up");
     }
 
     void cancel() {
@@ -205,8 +207,8 @@ final class MassDemo {
     /** Waits for the batch's end, saves its result file, and prints how it compares with Stripe's records. */
     Comparison awaitEndAndCompare(Path result) throws IOException {
         requestSinglesAndWatchUntil(batch -> batch.ended_at() != null);
-        await("the single refunds", event::haveSinglesReachedStripe);
-        printProgress("the batch has ended");
+        await("the individual refunds", event::haveSinglesReachedStripe);
+        printProgress("the batch has finished");
         Files.write(
                 result,
                 Objects.requireNonNull(shop.get()
@@ -221,7 +223,7 @@ final class MassDemo {
                 Stripe has paid        EUR %s
                 the result file says   EUR %s: %s
                 differences: %d   paid twice: %d   responses lost: %d
-                %d single refunds were requested meanwhile; the slowest reached Stripe after %.1f s.
+                %d individual refunds were requested during the batch; the slowest reached Stripe after %.1f s.
                 """,
                 comparison.atProvider().format("EUR"),
                 comparison.inFile().format("EUR"),
@@ -243,7 +245,7 @@ final class MassDemo {
             bar.stepTo(batch.paid());
             while (!isDone.test(batch)) {
                 if (batch.ended_at() != null || System.nanoTime() - movedAt > STALL_TIMEOUT.toNanos()) {
-                    throw new IllegalStateException("the batch stands still: " + batch);
+                    throw new IllegalStateException("the batch is stalled: " + batch);
                 }
                 if (System.nanoTime() - singleAt > SINGLE_REFUND_INTERVAL.toNanos()) {
                     singleAt = System.nanoTime();
@@ -254,7 +256,7 @@ final class MassDemo {
                 movedAt = next.equals(batch) ? movedAt : System.nanoTime();
                 batch = next;
                 bar.stepTo(batch.paid());
-                bar.setMessage("(" + event.singleRefundCount() + " single refunds beside them)");
+                bar.setMessage("(" + event.singleRefundCount() + " individual refunds alongside)");
             }
         }
     }

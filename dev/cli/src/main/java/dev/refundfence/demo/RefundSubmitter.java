@@ -48,7 +48,7 @@ final class RefundSubmitter implements AutoCloseable {
 
         void printRejections(PrintStream out) {
             if (!rejections.isEmpty()) {
-                out.printf("%nRequests that were rejected at once%n");
+                out.printf("%nRequests that were rejected immediately%n");
             }
             rejections.forEach(rejection -> out.println("  " + rejection));
         }
@@ -79,7 +79,7 @@ final class RefundSubmitter implements AutoCloseable {
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, requests.size() / 2);
         FutureTask<Object> halfWayTask = new FutureTask<>(Executors.callable(atHalfWay));
-        try (ProgressDisplay bar = new ProgressDisplay("asking", requests.size());
+        try (ProgressDisplay bar = new ProgressDisplay("requesting", requests.size());
                 ExecutorService shop = Executors.newFixedThreadPool(THREADS);
                 ExecutorService halfWayExecutor = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = requests.stream()
@@ -114,7 +114,8 @@ final class RefundSubmitter implements AutoCloseable {
 
     private Acceptance requestWithRetries(NewRefund request, Future<?> halfWayTask) {
         for (int tries = 1; ; tries++) {
-            // Fails at once if the half-way action (the application's restart) has failed; a timeout would hide why.
+            // Fails immediately if the half-way action (the application's restart) has failed; a timeout would hide
+            // why.
             if (halfWayTask.state() == Future.State.FAILED) {
                 throw new IllegalStateException(
                         "the action half way through the requests failed", halfWayTask.exceptionNow());

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 /**
  * The demo's result. It compares three independent records: the refund requests that were accepted, what the provider paid, and what the
- * application recorded as paid. Refunds whose money came back to the provider are only in {@code requested} and {@code returned}.
+ * application recorded as paid. Refunds that the bank returned are only in {@code requested} and {@code returned}.
  * Every map except {@code countsByState} has the payment's id as its key.
  */
 record Report(
@@ -62,9 +62,9 @@ record Report(
     }
 
     void print(PrintStream out) {
-        out.printf("%nThree independent records must agree: asked for = paid + came back, and paid = booked.%n");
-        out.println("Each sum has its number of refunds in brackets.");
-        out.printf(ROW_FORMAT, "", "asked for", "paid by the provider", "came back", "booked by us");
+        out.printf("%nThree independent records must agree: requested = paid + returned, and paid = recorded.%n");
+        out.println("The number of refunds is in parentheses.");
+        out.printf(ROW_FORMAT, "", "requested", "paid by the provider", "returned", "recorded by us");
         for (String currency : new TreeSet<>(currencyByPayment.values())) {
             out.printf(
                     ROW_FORMAT,
@@ -91,7 +91,7 @@ record Report(
 
     private void printDifference(PrintStream out, String payment, String currency) {
         out.printf(
-                "  %s, in %s: asked for %s, paid %s, came back %s, booked %s%n",
+                "  %s, in %s: requested %s, paid %s, returned %s, recorded %s%n",
                 payment,
                 currency,
                 totalFor(requested, payment).format(currency),

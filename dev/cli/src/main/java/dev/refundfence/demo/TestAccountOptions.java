@@ -28,13 +28,10 @@ final class TestAccountOptions {
             names = "--provider",
             required = true,
             paramLabel = "NAME",
-            description = "Use your test account at this provider, such as stripe, and start no ledger.")
+            description = "Use your test account at this provider instead of the ledger.")
     private String provider;
 
-    @Option(
-            names = "--payment",
-            paramLabel = "ID",
-            description = "The provider's id of a test payment, for the request that is printed.")
+    @Option(names = "--payment", paramLabel = "ID", description = "The provider's ID for a test payment to refund.")
     private @Nullable String payment;
 
     @Option(names = "--currency", paramLabel = "CODE", description = "The test payment's currency (default: EUR).")
@@ -43,7 +40,7 @@ final class TestAccountOptions {
     @Option(
             names = "--captured",
             paramLabel = "MINOR",
-            description = "The test payment's amount in minor units. Stripe, Mollie and PayPal do not need it.")
+            description = "The test payment's amount in minor units, for Adyen.")
     private @Nullable Long capturedMinor;
 
     /**
@@ -86,7 +83,7 @@ final class TestAccountOptions {
         }
         if (!bound.installedType().isTest(bound.settings())) {
             throw new IllegalArgumentException(
-                    "up rejects a live account, because its stack is not safe for real money. " + fix);
+                    "up does not accept a live account, because the local stack is not safe for real money. " + fix);
         }
         if (payment != null) {
             try {
@@ -97,7 +94,7 @@ final class TestAccountOptions {
         }
     }
 
-    /** Shell commands that refund 100 minor units of the payment. They name the bearer key only by its variable. */
+    /** Shell commands that refund 100 minor units of the payment. They refer to the bearer key through its variable, and never print it. */
     String requestToPaste(Path callerScript) {
         var amount = new Money(100, currency);
         String id = Objects.requireNonNullElse(payment, "PAYMENT_ID");

@@ -29,15 +29,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "test-payment",
         mixinStandardHelpOptions = true,
-        description = "Makes a refundable payment in the stack that `up` started, and chooses the fate of its refunds.",
+        description = "Creates a refundable payment in the local stack.",
         footer = {
-            "The fates:",
-            "  succeeds     each refund is paid at once",
-            "  response_lost   it is paid, but the response and the webhook are lost",
-            "  declined     the provider rejects it",
-            "  comes_back   it is paid, and the bank returns it after ten seconds",
-            "  review       the provider reports another amount, so an operator must decide",
-            "A fate lasts until the stack stops; declined lasts for ever."
+            "Values of --fate:",
+            "  succeeds       the refund is paid immediately",
+            "  response_lost  the refund is paid, but the response and webhook are lost",
+            "  declined       the provider declines the refund",
+            "  comes_back     the bank returns the refund after ten seconds",
+            "  review         the provider reports a wrong amount, which needs review"
         })
 final class TestPaymentCommand implements Callable<Integer> {
 
@@ -49,7 +48,7 @@ final class TestPaymentCommand implements Callable<Integer> {
         REVIEW
     }
 
-    @Parameters(paramLabel = "ID", description = "The payment's id, such as order-1001.")
+    @Parameters(paramLabel = "ID", description = "The payment's ID, such as order-1001.")
     private String id;
 
     @Option(names = "--amount", defaultValue = "100", description = "In major units (default: ${DEFAULT-VALUE}).")
@@ -58,7 +57,10 @@ final class TestPaymentCommand implements Callable<Integer> {
     @Option(names = "--currency", defaultValue = "EUR", description = "Default: ${DEFAULT-VALUE}.")
     private String currency;
 
-    @Option(names = "--fate", defaultValue = "succeeds", description = "See below (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--fate",
+            defaultValue = "succeeds",
+            description = "What happens to refunds (default: ${DEFAULT-VALUE}).")
     private RefundFate fate;
 
     @Override
@@ -94,7 +96,7 @@ final class TestPaymentCommand implements Callable<Integer> {
             ledger.makeDebitUnrefundable(id);
         }
         System.out.printf(
-                "payment %s of %s is registered for caller %s, with provider ledger as %s%n",
+                "payment %s of %s is registered for caller %s; its ID at the ledger is %s%n",
                 id, captured, StackCaller.NAME, payment.providerPaymentId());
         return ExitStatus.SUCCESS;
     }

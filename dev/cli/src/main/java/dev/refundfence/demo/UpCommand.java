@@ -26,24 +26,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
-        description =
-                "Starts database, Temporal with UI, ledger and application on this machine, and leaves them running.",
-        footer = {
-            "Data, secrets and ports are kept in .cache/stack for the next start. Calling it again prints the addresses.",
-            "It ignores the variables that configure a real installation. To give the application a setting, put TEST_",
-            "before its name, as in TEST_REFUNDS_LEASE.",
-            "With --provider it takes that provider's variables, and rejects those of a live account:",
-            "  REFUNDS_PROVIDERS_STRIPE_API_KEY=sk_test_... ./refunds up --provider stripe --payment pi_...",
-            "To change a port, set STACK_APPLICATION_PORT, STACK_LEDGER_PORT, STACK_TEMPORAL_PORT,",
-            "STACK_TEMPORAL_UI_PORT or STACK_DATABASE_PORT once. 0 takes a free port."
-        })
+        description = "Starts the local stack: MySQL, Temporal, the ledger and the application.",
+        footer =
+                "Data is kept in .cache/stack. Run the command again to print the addresses. To change ports or settings,"
+                        + " see docs/reference/settings.md.")
 final class UpCommand implements Callable<Integer> {
-    @Option(names = "--foreground", description = "Stay in this terminal; Ctrl-C stops everything.")
+    @Option(names = "--foreground", description = "Run in this terminal until Ctrl-C.")
     private boolean foreground;
 
-    @Option(
-            names = "--all-interfaces",
-            description = "Let other machines reach the application's port. Everything else stays on 127.0.0.1.")
+    @Option(names = "--all-interfaces", description = "Let other machines reach the application's port.")
     private boolean allInterfaces;
 
     /** Given to the background process, whose parent has checked the test account and prints the request. */
@@ -71,14 +62,15 @@ final class UpCommand implements Callable<Integer> {
             URI application = URI.create(running.get().addresses().getOrDefault("application", ""));
             if (application.getPort() > 0 && !Ports.isBusy(application.getPort())) {
                 throw new ServiceMissingException(
-                        "the stack is up, but its application has ended: run ./refunds down, then ./refunds up");
+                        "the stack is running, but the application has stopped: run ./refunds down, then ./refunds up");
             }
-            progress.say("the stack is up already (process " + running.get().pid() + "); ./refunds down stops it");
+            progress.say("the stack is already running (process "
+                    + running.get().pid() + "); to stop it, run ./refunds down");
             printAddresses(running.get().addresses(), System.out);
             printLoginHints(progress, running.get());
             if (allInterfaces || testAccount != null) {
                 throw new IllegalArgumentException(
-                        "--all-interfaces and --provider change no running stack: ./refunds down first");
+                        "--all-interfaces and --provider cannot change a running stack; run ./refunds down first");
             }
             return ExitStatus.SUCCESS;
         }
@@ -102,7 +94,7 @@ final class UpCommand implements Callable<Integer> {
                 "--all-interfaces=" + allInterfaces);
         printAddresses(state.addresses(), System.out);
         printLoginHints(progress, state);
-        progress.say("./refunds down stops it");
+        progress.say("to stop the stack, run ./refunds down");
         request.lines().forEach(progress::say);
         return ExitStatus.SUCCESS;
     }
@@ -126,17 +118,17 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private static void printLoginHints(Progress progress, StackState stack) {
-        progress.say("a caller needs REFUND_FENCE_URL, _CALLER, and _SECRET or _BEARER_KEY. This loads them,"
-                + " TEMPORAL_ADDRESS and the operator's DESK_PASSWORD: . "
-                + LoginFile.callerScript(LocalStack.folder()));
+        progress.say(
+                "to load the caller's REFUND_FENCE_* variables, TEMPORAL_ADDRESS and DESK_PASSWORD into your shell, run: . "
+                        + LoginFile.callerScript(LocalStack.folder()));
         progress.say("in Spring Boot, add this to application.properties: spring.config.import=optional:file:"
                 + LoginFile.starterSettings(LocalStack.folder()));
         progress.say("all logins are in " + LoginFile.path(LocalStack.folder()));
         if (stack.addresses().containsKey("ledger")) {
             progress.say(
-                    "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");
+                    "to create a payment to refund, run ./refunds test-payment order-1001 (see docs/tutorial/first-refund.md)");
         }
-        progress.say("log in at the desk as 'operator'; to approve that operator's proposals, as 'second-operator'");
+        progress.say("log in at the desk as 'operator', or as 'second-operator' to approve that operator's proposals");
     }
 
     private static void printAddresses(Map<String, String> addresses, PrintStream out) {

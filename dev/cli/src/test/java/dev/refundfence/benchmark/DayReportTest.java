@@ -14,7 +14,7 @@ class DayReportTest {
     private static final String SEND = LimitedStripe.REFUND_ENDPOINT;
 
     @Test
-    void rejected_requests_cost_but_achieve_nothing_and_single_refunds_are_no_part_of_the_check() {
+    void report_separates_throttled_requests_and_single_refunds() {
         List<Call> calls = List.of(
                 new Call(0, READ, "ch_1", 200),
                 new Call(0, READ, "ch_2", 429),
@@ -39,14 +39,14 @@ class DayReportTest {
 
         assertThat(report.text())
                 .contains(
-                        "requests a line | 1.50",
+                        "requests per line | 1.50",
                         "endpoint's limit | 50 %",
                         "what Stripe allows | 20 %",
                         "after ten seconds | 33.3 % (1 of 3)");
     }
 
     @Test
-    void the_fake_limits_each_endpoint_and_all_together() {
+    void fake_enforces_endpoint_and_global_rate_limits() {
         var limits = new StripeLimits(5);
 
         assertThat(countPassing(limits, "a", 0)).isEqualTo(5);

@@ -9,37 +9,40 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** The page of commands is their own help. */
+/** Checks that docs/reference/commands.md matches the commands' help. */
 class CommandsPageTest {
 
     private static final String REWRITE =
             "./refunds test -pl dev/cli -am -Dtest=CommandsPageTest -Drefunds.rewrite-docs=true";
     private static final int WIDTH = 120;
+    // Command groups, picocli's built-in commands and the benchmarks appear only in the table.
+    private static final Set<String> WITHOUT_SECTION =
+            Set.of("provider", "generate-completion", "help", "bench", "bench day");
     private static final String PAGE = """
             # Commands
 
-            Generated from each command's `--help`; a test fails if it differs. To regenerate it:
+            This page is generated from each command's `--help`. To regenerate it:
 
                 %s
 
-            Run each as `./refunds COMMAND`. The launcher finds a JDK and builds what has changed first.
-            The [settings](settings.md#the-command-line) say how a command finds the application and logs in.
+            Run a command as `./refunds COMMAND`. The script finds a JDK and builds the project if needed.
+            Commands read the application's URL and your credentials from [environment variables](settings.md#the-command-line).
 
-            The exit status is 0 when the command is done, 1 when something is wrong, 2 for a mistake in its use, and 3 when a
-            service that it needs is not there.
+            The exit status is 0 for success, 1 for failure, 2 for a usage error, and 3 if a required service is unavailable.
 
             | command | what it does |
             |---|---|
             %s
             | [`install`](#install) | Installs or deploys the Java client libraries. |
             | [`test`](#test) | Runs the tests. |
-            | `build` | Builds what has changed, and nothing else. |
-            | `mvn ARGUMENT...` | Runs Maven on the JDK that the launcher found. |
+            | `build` | Builds the project if it has changed. |
+            | `mvn ARGUMENT...` | Runs Maven with a suitable JDK. |
 
             %s
             ## install
@@ -56,13 +59,16 @@ class CommandsPageTest {
     private final Path home = Folders.home();
 
     @Test
-    void the_checked_in_page_is_what_the_commands_say() throws IOException {
+    void page_matches_command_help() throws IOException {
         List<CommandLine> commands =
                 below(DevMain.commandLine(Map.of()).setUsageHelpWidth(WIDTH)).toList();
         String text = PAGE.formatted(
                 REWRITE,
                 commands.stream().map(CommandsPageTest::row).collect(Collectors.joining("\n")),
-                commands.stream().map(CommandsPageTest::section).collect(Collectors.joining("\n")),
+                commands.stream()
+                        .filter(CommandsPageTest::hasSection)
+                        .map(CommandsPageTest::section)
+                        .collect(Collectors.joining("\n")),
                 launcherHelp("install"),
                 launcherHelp("test"));
         Path page = home.resolve("docs/reference/commands.md");
@@ -71,7 +77,7 @@ class CommandsPageTest {
         }
 
         assertThat(Files.readString(page))
-                .as("docs/reference/commands.md is not what the commands say; write it anew: %s", REWRITE)
+                .as("docs/reference/commands.md is not what the commands say; regenerate it: %s", REWRITE)
                 .isEqualTo(text);
     }
 
@@ -85,7 +91,13 @@ class CommandsPageTest {
         var usage = command.getCommandSpec().usageMessage();
         String description = String.join(" ", usage.header()) + " " + String.join(" ", usage.description());
         String firstSentence = description.replace("%n", " ").strip().replaceFirst("(?s)(?<=\\.)\\s.*", "");
-        return "| [`%s`](#%s) | %s |".formatted(name(command), name(command).replace(' ', '-'), firstSentence);
+        String label = "`" + name(command) + "`";
+        String anchor = name(command).replace(' ', '-');
+        return "| %s | %s |".formatted(hasSection(command) ? "[" + label + "](#" + anchor + ")" : label, firstSentence);
+    }
+
+    private static boolean hasSection(CommandLine command) {
+        return !WITHOUT_SECTION.contains(name(command));
     }
 
     private static String section(CommandLine command) {
@@ -95,8 +107,7 @@ class CommandsPageTest {
                 .filter(line -> !line.matches(" *(-h, --help|-V, --version) .*|Options:"))
                 .map(String::stripTrailing)
                 .collect(Collectors.joining("\n"));
-        return (name(command).contains(" ") ? "### " : "## ") + name(command) + "\n\n```text\n" + usage.strip()
-                + "\n```\n";
+        return "## " + name(command) + "\n\n```text\n" + usage.strip() + "\n```\n";
     }
 
     private static String name(CommandLine command) {

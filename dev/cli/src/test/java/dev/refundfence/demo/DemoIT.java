@@ -20,28 +20,28 @@ class DemoIT {
 
     @Test
     @Tag("slow")
-    void the_books_agree_although_responses_are_cut_and_the_application_is_killed() throws Exception {
+    void demo_reconciles_despite_lost_responses_and_crashes() throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         boolean clean = new Demo().run(new PrintStream(said, true, StandardCharsets.UTF_8), true);
 
         System.out.println(said.toString(StandardCharsets.UTF_8));
         assertThat(clean).as(said.toString(StandardCharsets.UTF_8)).isTrue();
         assertThat(said.toString(StandardCharsets.UTF_8))
-                .contains("differences: 0   duplicates: 0", "2 more refunds are left waiting for a person")
+                .contains("differences: 0   duplicates: 0", "2 more refunds are waiting for your review")
                 .contains("attempt 2: lookup, succeeded", "kept as evidence", "as attempt 1: REJECTED")
                 .containsPattern("EUR +1,179.61 \\(9\\)")
                 .doesNotContain(Folders.home().toString())
                 // Records that agree prove nothing where nothing went wrong.
-                .containsPattern("[1-9]\\d* +responses cut after the money moved")
-                .containsPattern("[1-9]\\d* +answers that came too late")
-                .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
-                .containsPattern("1 +kill of the application")
+                .containsPattern("[1-9]\\d* +response lost after the provider paid")
+                .containsPattern("[1-9]\\d* +response arrived after the timeout")
+                .containsPattern("[1-9]\\d* +HTTP 502 after the provider paid")
+                .containsPattern("1 +application killed")
                 .containsPattern("[1-9]\\d* +succeeded: send \\(unknown\\)")
                 .contains(": exceeds_refundable", ": currency_mismatch")
-                .containsPattern("1 +response cut, and hidden from lookups")
-                .containsPattern("1 +answer with a wrong amount")
-                .containsPattern("1 +refund whose money came back")
-                .containsPattern("1 +response cut, and the money back at once");
+                .containsPattern("1 +response lost, and refund missing from lookups")
+                .containsPattern("1 +response with a wrong amount")
+                .containsPattern("1 +refund returned by the bank")
+                .containsPattern("1 +response lost, and refund returned immediately");
     }
 
     /** With an empty cache and the embedded servers, as on a machine that has only a JDK. */
@@ -49,7 +49,7 @@ class DemoIT {
     @Tag("long")
     @Tag("crashes")
     @Timeout(600)
-    void the_demo_ends_with_nothing_installed(@TempDir Path bare) throws Exception {
+    void demo_runs_without_installed_servers(@TempDir Path bare) throws Exception {
         for (String folder : List.of("src", "ledger", "dev", "examples", ".mvn", "docker-compose.yml")) {
             Files.createSymbolicLink(bare.resolve(folder), Folders.home().resolve(folder));
         }

@@ -37,7 +37,7 @@ class DevMainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"demo", "up", "down", "test-payment", "bench", "ledger"})
-    void every_command_explains_itself_and_is_routed_here_by_the_launcher(String command) throws IOException {
+    void every_command_has_help_and_launcher_route(String command) throws IOException {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
         assertThat(Files.readAllLines(Folders.home().resolve("refunds")))
@@ -45,31 +45,31 @@ class DevMainTest {
     }
 
     @Test
-    void nothing_to_stop_is_not_an_error() {
+    void stopping_nothing_succeeds() {
         assertThat(run("down")).isEqualTo(ExitStatus.SUCCESS);
     }
 
     @Test
-    void stack_whose_application_has_ended_is_a_missing_service_with_the_remedy() throws IOException {
+    void stopped_application_error_includes_fix() throws IOException {
         StackState.ofThisProcess(Map.of("application", "http://127.0.0.1:" + Ports.reserveFree()))
                 .save(Files.createDirectories(home.resolve(".cache/stack")));
 
         assertThat(run("up")).isEqualTo(ExitStatus.SERVICE_MISSING);
-        assertThat(err.toString()).contains("its application has ended", "./refunds down");
+        assertThat(err.toString()).contains("the application has stopped", "./refunds down");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_live_hidden, rejects a live account",
-        "stripe, TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY, rk_live_hidden, rejects a live account",
-        "mollie, REFUNDS_PROVIDERS_MOLLIE_API_KEY, live_hiddenhiddenhiddenhiddenhidden, rejects a live account",
+        "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_live_hidden, does not accept a live account",
+        "stripe, TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY, rk_live_hidden, does not accept a live account",
+        "mollie, REFUNDS_PROVIDERS_MOLLIE_API_KEY, live_hiddenhiddenhiddenhiddenhidden, does not accept a live account",
         "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, pk_test_hidden, api-key must be a secret",
         "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_test_hidden, --payment: ",
         "stripe, STRIPE_KEY, sk_test_hidden, REFUNDS_PROVIDERS_STRIPE_API_KEY is not set",
         "paypal, REFUNDS_PROVIDERS_PAYPAL_CLIENT_SECRET, hidden, docs/providers/paypal.md",
         "strip, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_test_hidden, --provider must be one of"
     })
-    void wrong_test_account_is_rejected_before_anything_starts_and_without_its_key(
+    void rejects_invalid_test_account_without_printing_key(
             String provider, String variable, String key, String message) {
         environment.put(variable, key);
 
@@ -79,7 +79,7 @@ class DevMainTest {
     }
 
     @Test
-    void test_payment_says_when_the_stack_has_no_ledger() throws IOException {
+    void test_payment_reports_missing_ledger() throws IOException {
         StackState.ofThisProcess(Map.of()).save(Files.createDirectories(home.resolve(".cache/stack")));
 
         assertThat(run("test-payment", "order-1")).isEqualTo(ExitStatus.SERVICE_MISSING);
@@ -87,7 +87,7 @@ class DevMainTest {
     }
 
     @Test
-    void help_and_shell_completion_know_these_commands_and_the_production_ones() {
+    void help_and_completion_list_all_commands() {
         assertThat(DevMain.commandLine(Map.of()).getSubcommands().keySet())
                 .startsWith("demo", "up", "down", "test-payment", "bench", "migrate", "serve", "ledger", "submit");
         assertThat(run("generate-completion")).isEqualTo(ExitStatus.SUCCESS);

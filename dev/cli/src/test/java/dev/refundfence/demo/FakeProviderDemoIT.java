@@ -50,7 +50,7 @@ class FakeProviderDemoIT {
     @ParameterizedTest
     @MethodSource("providers")
     @Timeout(600)
-    void the_demo_agrees_with_the_provider_although_everything_goes_wrong(String provider) throws Exception {
+    void demo_matches_provider_despite_injected_faults(String provider) throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Demo demo = CommandLine.populateCommand(new Demo(), "--provider", provider);
 
@@ -61,21 +61,21 @@ class FakeProviderDemoIT {
         assertThat(clean).as(text).isTrue();
         assertThat(text)
                 .contains("differences: 0   duplicates: 0")
-                .containsPattern("[1-9]\\d* +responses cut after the money moved")
-                .containsPattern("[1-9]\\d* +answers that came too late")
-                .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
-                .containsPattern("1 +kill of the application")
-                .containsPattern("1 +answer with a wrong amount")
-                .containsPattern("1 +refund whose money came back")
-                .containsPattern("1 +response cut, and the money back at once");
+                .containsPattern("[1-9]\\d* +response lost after the provider paid")
+                .containsPattern("[1-9]\\d* +response arrived after the timeout")
+                .containsPattern("[1-9]\\d* +HTTP 502 after the provider paid")
+                .containsPattern("1 +application killed")
+                .containsPattern("1 +response with a wrong amount")
+                .containsPattern("1 +refund returned by the bank")
+                .containsPattern("1 +response lost, and refund returned immediately");
     }
 
     /** Only Adyen, which has nothing else, sends webhooks here. */
     @ParameterizedTest
     @MethodSource("providers")
     @Timeout(900)
-    void with_a_fifth_of_the_responses_lost_none_is_paid_twice_or_lost_or_needs_a_person(
-            String provider, @TempDir Path folder) throws Exception {
+    void losing_every_fifth_response_still_refunds_exactly_once(String provider, @TempDir Path folder)
+            throws Exception {
         try (var shop = new DemoFakeProvider(provider);
                 Stack stack = Stack.start(
                         Progress.printingTo(System.out),
@@ -99,7 +99,7 @@ class FakeProviderDemoIT {
                     .run(requests, payments, any -> List.of(lost));
 
             String text = said.toString(StandardCharsets.UTF_8);
-            System.out.println(text + "needed a person: " + records.countManualReviews());
+            System.out.println(text + "needed review: " + records.countManualReviews());
             assertThat(clean).as(text).isTrue();
             assertThat(text).containsPattern("[1-9]\\d* +responses lost at");
             assertThat(shop.paidByPayment(payments).values()).containsOnly(new RefundTotal(1, 3_000));

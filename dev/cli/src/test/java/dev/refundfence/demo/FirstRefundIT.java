@@ -59,13 +59,13 @@ class FirstRefundIT {
     }
 
     @Test
-    void the_lost_response_is_looked_up_and_the_money_moves_once() {
+    void lost_response_is_recovered_and_refunded_once() {
         assertThat(printed).contains("[\"SUCCEEDED\"]", "unknown", "reconcile", "\"refunded_minor\":3000");
         assertThat(moved(List.of("order-1001"))).containsExactly(new RefundTotal(1, 3_000));
     }
 
     @Test
-    void address_and_secrets_still_work_after_down_and_up() throws Exception {
+    void address_and_secrets_survive_restart() throws Exception {
         String before = project.run("cat .cache/stack/caller.env .cache/stack/starter.properties");
 
         project.runAsCaller("""
@@ -79,7 +79,7 @@ class FirstRefundIT {
     }
 
     @Test
-    void each_other_fate_comes_true() throws Exception {
+    void test_payments_produce_failed_returned_and_review_states() throws Exception {
         assertThat(project.runAsCaller("""
                         for pair in declined:failed comes_back:returned review:manual_review; do
                           ./refunds test-payment ${pair%:*} --fate ${pair%:*}
@@ -122,8 +122,7 @@ class FirstRefundIT {
     /** The tenth refund of each payment is rolled back. Each has its own amount, a power of two, so the sum shows which were paid. */
     @ParameterizedTest
     @ValueSource(strings = {"http", "temporal"})
-    void a_shop_that_is_killed_at_random_pays_what_it_has_committed_and_hears_each_outcome(String transport)
-            throws Exception {
+    void randomly_killed_shop_loses_no_refund_or_outcome(String transport) throws Exception {
         List<String> payments = IntStream.range(0, REFUNDS / REFUNDS_OF_A_PAYMENT)
                 .mapToObj(number -> transport + "-" + number)
                 .toList();

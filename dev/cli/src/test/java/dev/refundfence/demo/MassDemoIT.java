@@ -33,7 +33,7 @@ class MassDemoIT {
     Path folder;
 
     @Test
-    void three_kills_a_pause_and_an_empty_balance_cost_one_top_up() throws Exception {
+    void batch_survives_crashes_pause_and_empty_balance() throws Exception {
         try (var event = new CancelledEvent(LINES);
                 Stack stack = start(event);
                 var records = new ApplicationTables(stack.applicationSchema())) {
@@ -57,7 +57,7 @@ class MassDemoIT {
     }
 
     @Test
-    void after_a_cancel_half_way_every_line_is_paid_or_cancelled_and_never_both() throws Exception {
+    void cancel_leaves_each_line_refunded_or_cancelled() throws Exception {
         try (var event = new CancelledEvent(LINES_TO_CANCEL);
                 Stack stack = start(event);
                 var records = new ApplicationTables(stack.applicationSchema())) {
@@ -81,7 +81,7 @@ class MassDemoIT {
     }
 
     @Test
-    void the_demo_agrees_with_stripe() throws Exception {
+    void demo_totals_match_stripe() throws Exception {
         var said = new ByteArrayOutputStream();
 
         boolean clean = CommandLine.populateCommand(new Demo(), "--mass")
@@ -93,7 +93,7 @@ class MassDemoIT {
         assertThat(text)
                 .contains("/desk/batch?id=", "kill -9 during the sends", "differences: 0   paid twice: 0")
                 .containsPattern("Stripe has paid +EUR 43,792.00 \\(500\\)")
-                .containsPattern("paused itself after [1-9]\\d* rejections");
+                .containsPattern("paused automatically after [1-9]\\d* declines");
     }
 
     private Stack start(CancelledEvent event) {

@@ -36,7 +36,7 @@ class StarterBacklogIT {
     StarterBacklogIT() throws IOException {}
 
     @Test
-    void single_refunds_overtake_the_bulk_refunds_in_the_outbox_over_both_transports() throws Exception {
+    void single_refunds_overtake_bulk_refunds_in_outbox() throws Exception {
         shop.stripe.beforeRefunding(payment -> {
             arrivalAt(payment).complete(System.nanoTime());
             sendsAtStripe.release();

@@ -55,7 +55,7 @@ class StarterRunsIT {
     }
 
     @Test
-    void each_refund_makes_one_run() {
+    void each_refund_starts_one_workflow_run() {
         List<String> keys = IntStream.range(0, 100).mapToObj(i -> "order" + i).toList();
 
         for (String key : keys) {
@@ -72,7 +72,7 @@ class StarterRunsIT {
     }
 
     @Test
-    void idle_starter_makes_no_runs() {
+    void idle_starter_starts_no_workflows() {
         await(() -> count("kind = 'feed'") == 1);
         long readsBefore = feedReads();
 
@@ -90,7 +90,7 @@ class StarterRunsIT {
     }
 
     @Test
-    void rejected_requests_make_few_runs() {
+    void rejected_requests_start_few_workflow_runs() {
         List<String> keys = List.of("currency", "provider", "unregistered");
         NewPayment inEuros = shop.capture("currency");
         NewPayment atStripe = shop.capture("provider");
@@ -123,7 +123,7 @@ class StarterRunsIT {
     }
 
     @Test
-    void cancelled_rejection_ends_its_row() {
+    void cancelling_rejected_request_finishes_outbox_row() {
         shop.inTransaction(refunds -> refunds.request("not-owed", "never-registered", AMOUNT));
         await(() -> shop.rejections.containsKey("not-owed"));
         assertThat(shop.rejections).containsEntry("not-owed", "payment_unknown");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class UpWithProviderIT {
 
     @Test
-    void test_key_leads_to_one_refund_and_appears_in_no_log_or_command_line() throws Exception {
+    void test_key_refunds_once_and_never_leaks() throws Exception {
         ProjectCopy project = ProjectCopy.alreadyBuilt();
         try (FakeStripe stripe = new FakeStripe()) {
             stripe.capture("pi_1", 2_000, "USD");

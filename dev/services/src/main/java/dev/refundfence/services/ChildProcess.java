@@ -114,7 +114,7 @@ public final class ChildProcess {
         if (!errors.isEmpty()) {
             return String.join(" | ", errors);
         }
-        return lines.isEmpty() ? "nothing at all" : lines.getLast();
+        return lines.isEmpty() ? "no output" : lines.getLast();
     }
 
     /** Waits for it to exit and returns its status. On a timeout it is stopped and {@code -1} is returned. */
@@ -142,8 +142,8 @@ public final class ChildProcess {
         try {
             while (!Ports.isBusy(port) || !isReady.getAsBoolean()) {
                 if (!isAlive() || System.nanoTime() - deadline > 0) {
-                    throw new ServiceMissingException(command.name() + " does not answer at port " + port + "; " + log()
-                            + " says: " + errorSummary());
+                    throw new ServiceMissingException(command.name() + " is not responding on" + " port " + port
+                            + "; from " + log() + ": " + errorSummary());
                 }
                 Processes.sleepBetweenPolls();
             }

@@ -47,7 +47,7 @@ final class Compose {
         Compose compose = new Compose(plan);
         ChildProcess down = compose.startCompose("down");
         if (down.awaitExitOrStop(DOWN_TIMEOUT) != 0) {
-            progress.say("docker: skipped, compose says: " + down.errorSummary());
+            progress.say("docker: skipped, because Compose failed: " + down.errorSummary());
             return Optional.empty();
         }
         return Optional.of(compose);
@@ -59,12 +59,12 @@ final class Compose {
 
     /** Starts the database and Temporal; empty if that fails. */
     Optional<Servers> up(Progress progress) {
-        progress.say("docker: compose brings up database and temporal (log " + log + ")");
+        progress.say("docker: starting the database and Temporal with Compose (log " + log + ")");
         // If the start below is interrupted, there is no server object to close, so remove the containers at exit.
         AtExit.add(() -> startCompose("down").awaitExitOrStop(DOWN_TIMEOUT));
         ChildProcess up = startCompose("up", "--detach", "--wait", "database", "temporal");
         if (up.awaitExitOrStop(UP_TIMEOUT) != 0) {
-            progress.say("docker: skipped, compose says: " + up.errorSummary());
+            progress.say("docker: skipped, because Compose failed: " + up.errorSummary());
             startCompose("down").awaitExitOrStop(DOWN_TIMEOUT);
             return Optional.empty();
         }

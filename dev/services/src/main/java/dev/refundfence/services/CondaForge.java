@@ -20,7 +20,7 @@ public enum CondaForge {
     HELM("kubernetes-helm", "helm"),
     TEMPORAL("temporalio-cli", "temporal");
 
-    static final String NO_INSTALLER = "none of micromamba, mamba and conda is on the PATH";
+    static final String NO_INSTALLER = "micromamba, mamba or conda must be on the PATH";
 
     private static final String PLATFORM = (System.getProperty("os.name") + "-" + System.getProperty("os.arch"))
             .toLowerCase(Locale.ROOT)
@@ -78,7 +78,7 @@ public enum CondaForge {
                 try {
                     install(installer.get(), prefix, pins);
                 } catch (ServiceMissingException failed) {
-                    progress.say("trying once more: " + failed.getMessage());
+                    progress.say("retrying: " + failed.getMessage());
                     install(installer.get(), prefix, pins);
                 }
                 // This marker file is written last, so that an interrupted installation is repeated.

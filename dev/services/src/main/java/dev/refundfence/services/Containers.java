@@ -24,7 +24,7 @@ final class Containers {
         try {
             return DockerClientFactory.instance().isDockerAvailable();
         } catch (RuntimeException unusable) {
-            progress.say("docker: skipped, Testcontainers says: " + rootCauseMessage(unusable));
+            progress.say("docker: skipped, because Testcontainers failed: " + rootCauseMessage(unusable));
             return false;
         }
     }
@@ -84,7 +84,7 @@ final class Containers {
             awaitReady(container, isReady);
         } catch (RuntimeException e) {
             container.stop();
-            throw new ServiceMissingException("the container does not start: " + rootCauseMessage(e), e);
+            throw new ServiceMissingException("the container failed to start: " + rootCauseMessage(e), e);
         }
         var docker = container.getDockerClient();
         return new ServerControl() {
@@ -113,7 +113,7 @@ final class Containers {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!isReady.getAsBoolean()) {
             if (!container.isRunning() || System.nanoTime() - deadline > 0) {
-                throw new ServiceMissingException("the container does not answer; it says: " + container.getLogs());
+                throw new ServiceMissingException("the container is not responding; its log: " + container.getLogs());
             }
             Processes.sleepBetweenPolls();
         }

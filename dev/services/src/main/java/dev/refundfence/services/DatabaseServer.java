@@ -137,7 +137,7 @@ public final class DatabaseServer implements AutoCloseable {
     private SchemaAccess createSchemaAndUsers(String schema, String migrationPassword) {
         if (!SCHEMA_NAME.matcher(schema).matches()) {
             throw new IllegalArgumentException(
-                    "a schema's name has small letters, digits and underscores, 24 at most: " + schema);
+                    "a schema name must be at most 24 lowercase letters, digits or underscores: " + schema);
         }
         SchemaAccess access = new SchemaAccess(
                 address.url(schema), schema + "_migrate", migrationPassword, schema + "_app", Randoms.alphanumeric(24));
@@ -187,7 +187,8 @@ public final class DatabaseServer implements AutoCloseable {
 
     private ServiceMissingException toServiceMissing(SQLException e) {
         return new ServiceMissingException(
-                "the database at " + hostAndPort() + " rejects us as user " + address.user() + ": " + e.getMessage(),
+                "the database at " + hostAndPort() + " returned an error for user " + address.user() + ": "
+                        + e.getMessage(),
                 e);
     }
 }

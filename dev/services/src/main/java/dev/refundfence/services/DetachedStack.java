@@ -51,8 +51,8 @@ public final class DetachedStack {
             }
             if (!alive) {
                 AtExit.remove(stop);
-                throw new ServiceMissingException("the stack did not come up; its output is in " + log
-                        + ". If its data is damaged, you can start afresh by deleting " + folder);
+                throw new ServiceMissingException("the stack failed to start; its output is in " + log
+                        + ". If its data is damaged, reset it by deleting " + folder);
             }
             Processes.sleepBetweenPolls();
         }

@@ -60,7 +60,7 @@ final class EmbeddedDatabase {
             DB.newEmbeddedDB(configuration);
         } catch (ManagedProcessException e) {
             throw new ServiceMissingException(
-                    "the embedded MariaDB does not install itself here: "
+                    "the embedded MariaDB could not be installed: "
                             + (e.getCause() == null ? e : e.getCause()).getMessage()
                             + (System.getProperty("os.name").startsWith("Mac") ? MACOS_HINT : ""),
                     e);

@@ -71,7 +71,7 @@ final class FolderLock implements AutoCloseable {
         try {
             lock.acquiredBy().close();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot free a folder's lock", e);
+            throw new UncheckedIOException("cannot release a folder's lock", e);
         } finally {
             LOCKED_IN_THIS_JVM.remove(folder);
         }
@@ -82,7 +82,7 @@ final class FolderLock implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         FolderInUseException(Path folder) {
-            super("another run uses " + folder + " now: stop it first (./refunds down)");
+            super("another process is using " + folder + "; stop it first (./refunds down)");
         }
     }
 }

@@ -48,7 +48,7 @@ public final class Folders {
         try {
             return Files.createDirectories(folder.toAbsolutePath().normalize());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make the folder " + folder, e);
+            throw new UncheckedIOException("cannot create the folder " + folder, e);
         }
     }
 
@@ -68,7 +68,7 @@ public final class Folders {
             AtExit.add(() -> delete(folder));
             return folder;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make the temporary folder " + name, e);
+            throw new UncheckedIOException("cannot create the temporary folder " + name, e);
         }
     }
 

@@ -36,13 +36,13 @@ final class InstalledDatabase {
         ChildProcess.run(List.of("" + mysqld, "--version"), log, INITIALISE_TIMEOUT);
         String version = String.join(" ", Folders.readLines(log));
         if (version.toLowerCase(Locale.ROOT).contains("mariadb")) {
-            throw new ServiceMissingException(mysqld + " is MariaDB's: " + version);
+            throw new ServiceMissingException(mysqld + " is MariaDB, not MySQL: " + version);
         }
         return version;
     }
 
     private static void initialiseDataFolder(Progress progress, Path mysqld, DatabaseOptions options) {
-        progress.say("database: making an empty data folder (once)");
+        progress.say("database: creating an empty data folder (once)");
         List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));
         arguments.addAll(MysqlProcess.rootUserOption());
         arguments.add(MysqlProcess.tmpdirOption(options));

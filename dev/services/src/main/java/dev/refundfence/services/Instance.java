@@ -113,7 +113,7 @@ public final class Instance {
             long now = System.nanoTime();
             if (!starting.isAlive() || now - launchedAtNanos > READY_TIMEOUT.toNanos()) {
                 starting.stop();
-                throw new ServiceMissingException("the " + spec.name() + " did not become ready at " + spec.port()
+                throw new ServiceMissingException("the " + spec.name() + " did not become ready on port " + spec.port()
                         + "; " + spec.log() + " ends with:\n" + lastLogLines());
             }
             if (now - lastReportNanos > Duration.ofSeconds(10).toNanos()) {

@@ -22,7 +22,7 @@ public final class LedgerCommand {
             return run(program, arguments, Map.of());
         }
         if (StackState.findRunning(folder).isPresent()) {
-            progress.say("ledger: with the database of the stack that is up");
+            progress.say("ledger: using the running stack's database");
             return run(program, arguments, LoginFile.ledgerVariables(folder));
         }
         if (Compose.hasData(folder)) {

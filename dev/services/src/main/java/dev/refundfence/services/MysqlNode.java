@@ -106,7 +106,8 @@ public final class MysqlNode implements AutoCloseable {
             }
             return value;
         } catch (SQLException e) {
-            throw new ServiceMissingException("the server at " + port + " rejects: " + e.getMessage(), e);
+            throw new ServiceMissingException(
+                    "the server on port " + port + " returned an error: " + e.getMessage(), e);
         }
     }
 

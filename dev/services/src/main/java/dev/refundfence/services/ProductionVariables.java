@@ -46,8 +46,8 @@ public final class ProductionVariables {
     public static void requireNoneIn(Map<String, String> environment) {
         List<String> names = productionNamesIn(environment);
         if (!names.isEmpty()) {
-            throw new IllegalArgumentException("These variables may name a real installation: " + names
-                    + ". Unset them. ./refunds does that for you, except for settings among a JVM's options.");
+            throw new IllegalArgumentException("These variables may point to a real installation: " + names
+                    + ". Unset them. ./refunds unsets them for you, unless they are passed as JVM options.");
         }
     }
 

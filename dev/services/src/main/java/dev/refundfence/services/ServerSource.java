@@ -37,8 +37,8 @@ enum ServerSource {
         return Stream.of(values())
                 .filter(source -> source.toString().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(ENVIRONMENT_VARIABLE + " names \"" + id
-                        + "\"; it takes any of "
+                .orElseThrow(() -> new IllegalArgumentException(ENVIRONMENT_VARIABLE + " contains \"" + id
+                        + "\"; the valid values are "
                         + Stream.of(values()).map(ServerSource::toString).collect(Collectors.joining(","))));
     }
 

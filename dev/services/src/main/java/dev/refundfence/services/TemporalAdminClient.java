@@ -86,8 +86,7 @@ final class TemporalAdminClient {
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                 throw new ServiceMissingException(
-                        "Temporal at " + address + " does not take the search attribute " + name + ": " + e.getStatus(),
-                        e);
+                        "Temporal at " + address + " rejected the search attribute " + name + ": " + e.getStatus(), e);
             }
         }
     }

@@ -42,8 +42,8 @@ final class TemporalDownload {
                 }
             }
             throw new ServiceMissingException(String.join(" ", Folders.readLines(failure))
-                    + ". For Temporal's UI, put the program temporal on the PATH, or delete " + failure
-                    + " to try again now");
+                    + ". To get the Temporal UI, put the temporal CLI on the PATH, or delete " + failure
+                    + " to retry the download");
         }
     }
 

@@ -26,7 +26,7 @@ public final class TestSession implements TestExecutionListener {
             ProductionVariables.requireNoneIn(System.getenv());
         } catch (IllegalArgumentException found) {
             // JUnit would only log a listener's exception, and go on with the tests.
-            announce("no test is run: " + found.getMessage());
+            announce("no tests will run: " + found.getMessage());
             System.exit(1);
         }
         // Make Folders cache the project's root now, before any test changes the system property refunds.home from

@@ -53,7 +53,7 @@ class ComposeTest {
     }
 
     @Test
-    void file_has_the_services_of_a_stack_and_those_that_watch_it_and_only_keys_of_the_specification() {
+    void file_defines_expected_services_with_valid_keys() {
         assertThat(root.keySet()).isEqualTo(Set.of("name", "services", "volumes"));
         assertThat(services.keySet())
                 .isEqualTo(Set.of("database", "temporal", "ledger", "migrate", "application", "prometheus", "grafana"));
@@ -63,7 +63,7 @@ class ComposeTest {
     }
 
     @Test
-    void every_port_of_a_stack_is_shown_to_this_machine_only_and_set_by_its_variable() {
+    void ports_are_local_only_and_configurable() {
         assertThat(services.remove("migrate")).doesNotContainKey("ports");
         assertThat(services.values().stream().flatMap(service -> strings(service.get("ports")).stream()))
                 .allMatch(port -> port.startsWith("127.0.0.1:"));
@@ -80,7 +80,7 @@ class ComposeTest {
     }
 
     @Test
-    void services_get_the_variables_that_a_stack_sets() {
+    void services_get_same_variables_as_local_stack() {
         StackPlan plan = new StackPlan(Path.of("f"), Map.of(), TemporalOptions.Storage.FILE_WITH_UI, Map.of());
         StackSettings settings = new StackSettings(plan, SCHEMA, SCHEMA);
         Set<String> application =
@@ -95,14 +95,14 @@ class ComposeTest {
     }
 
     @Test
-    void database_runs_with_the_settings_of_up() {
+    void database_settings_match_local_stack() {
         assertThat(strings(services.get("database").get("command")))
                 .containsExactlyInAnyOrderElementsOf(
                         DatabaseOptions.persistent(Path.of("any")).serverOptions());
     }
 
     @Test
-    void application_waits_for_the_migration_and_has_not_its_password() {
+    void application_waits_for_migration_without_its_password() {
         Map<String, Object> application = services.get("application");
         assertThat(map(application.get("depends_on")))
                 .containsEntry("migrate", Map.of("condition", "service_completed_successfully"));
@@ -111,7 +111,7 @@ class ComposeTest {
     }
 
     @Test
-    void secrets_in_the_env_file_that_the_application_does_not_use_are_hidden_from_it(@TempDir Path folder) {
+    void application_cannot_see_unrelated_secrets(@TempDir Path folder) {
         Map<String, Object> environment = map(services.get("application").get("environment"));
 
         assertThat(Compose.readOrCreateSecrets(folder.resolve(".env"), folder.resolve("log"))
@@ -122,15 +122,14 @@ class ComposeTest {
     }
 
     @Test
-    void plain_up_starts_all_but_the_watchers() {
+    void default_profile_excludes_monitoring_services() {
         assertThat(services.keySet())
                 .filteredOn(name -> services.get(name).containsKey("profiles"))
                 .containsExactly("prometheus", "grafana");
     }
 
     @Test
-    void secrets_have_no_default_and_are_made_once_each_its_own_for_the_owner_only(@TempDir Path folder)
-            throws IOException {
+    void secrets_are_generated_once_unique_and_private(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve(".env"), "STACK_GRAFANA_PORT=3001");
         Map<String, String> made = Compose.readOrCreateSecrets(file, folder.resolve("log"));
 
@@ -150,7 +149,7 @@ class ComposeTest {
     }
 
     @Test
-    void driver_settings_are_those_of_the_code() {
+    void driver_settings_match_code() {
         String settings = new DatabaseAddress(1, "u", "p")
                 .url("s")
                 .replaceFirst(".*\\?", "")
@@ -167,7 +166,7 @@ class ComposeTest {
     }
 
     @Test
-    void files_that_it_names_are_there() {
+    void referenced_files_exist() {
         Path docker = Folders.home().resolve("deploy");
         assertThat(docker.resolve("Dockerfile")).exists();
         assertThat(services.values().stream()

@@ -26,7 +26,7 @@ class CondaForgeTest {
     private Path folder;
 
     @Test
-    void installation_that_failed_is_done_again_and_one_that_worked_is_kept() throws IOException {
+    void retries_failed_installation_and_keeps_successful_one() throws IOException {
         Optional<Path> failing = installer("echo 'error: no network'; exit 1");
         assertThatThrownBy(() -> program(failing))
                 .isInstanceOf(ServiceMissingException.class)
@@ -39,7 +39,7 @@ class CondaForgeTest {
     }
 
     @Test
-    void dependency_with_another_checksum_is_rejected_although_the_installer_took_it() throws IOException {
+    void rejects_dependency_with_wrong_checksum() throws IOException {
         Optional<Path> careless = installer(INSTALLS + "sed -i 's/: \"../: \"xx/' \"$5\"/conda-meta/openssl-*");
         assertThatThrownBy(() -> program(careless))
                 .isInstanceOf(ServiceMissingException.class)
@@ -48,7 +48,7 @@ class CondaForgeTest {
     }
 
     @Test
-    void platform_without_a_lock_is_told_what_to_do() {
+    void unsupported_platform_error_includes_fix() {
         assertThatThrownBy(() -> CondaForge.MYSQL.pins("aix-ppc64"))
                 .isInstanceOf(ServiceMissingException.class)
                 .hasMessageContainingAll("aix-ppc64", "mysqld on the PATH");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DatabaseServerTest {
     @Test
-    void application_has_no_right_until_the_migration_user_grants_it() throws SQLException {
+    void application_has_no_privileges_until_granted() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         String table = schema(access) + ".t";
         run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (id BIGINT PRIMARY KEY)");
@@ -34,7 +34,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void users_of_one_schema_do_not_see_another() {
+    void users_cannot_see_other_schemas() {
         SchemaAccess one = DatabaseServer.shared().freshSchema();
         SchemaAccess other = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> run(
@@ -61,7 +61,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void schema_made_twice_is_the_same_access() {
+    void creating_schema_twice_returns_same_credentials() {
         DatabaseServer server = DatabaseServer.shared();
         String name = schema(server.freshSchema());
         assertThat(server.createSchema(name)).isSameAs(server.createSchema(name));
@@ -69,7 +69,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void killed_server_comes_back_at_its_address_with_its_data(@TempDir Path folder) throws SQLException {
+    void killed_server_restarts_with_same_address_and_data(@TempDir Path folder) throws SQLException {
         try (DatabaseServer server = DatabaseServer.start(line -> {}, DatabaseOptions.durable(folder))) {
             SchemaAccess access = server.freshSchema();
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");
@@ -83,13 +83,13 @@ class DatabaseServerTest {
     }
 
     @Test
-    void kept_folder_keeps_its_schema_and_belongs_to_one_run_at_a_time(@TempDir Path folder) throws SQLException {
+    void persistent_folder_keeps_schema_and_is_locked(@TempDir Path folder) throws SQLException {
         try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = first.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");
 
             assertThatThrownBy(() -> DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder)))
-                    .hasMessageContaining("another run uses");
+                    .hasMessageContaining("another process is using");
         }
         try (DatabaseServer second = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = second.createSchema("kept");
@@ -109,7 +109,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void root_does_not_get_in_without_a_password() {
+    void root_login_requires_password() {
         assertThatThrownBy(() -> run(DatabaseServer.shared().freshSchema().url(), "root", "", "SELECT 1"))
                 .hasMessageContaining("denied");
     }

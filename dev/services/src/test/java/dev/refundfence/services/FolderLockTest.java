@@ -10,15 +10,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FolderLockTest {
     @Test
-    void rejected_second_lock_in_this_process_does_not_open_the_folder_to_others(@TempDir Path folder)
-            throws Exception {
+    void failed_second_lock_keeps_folder_locked(@TempDir Path folder) throws Exception {
         try (FolderLock held = FolderLock.acquire(folder)) {
             assertThatThrownBy(() -> FolderLock.acquire(held.folder()))
                     .isInstanceOf(FolderLock.FolderInUseException.class);
 
-            assertThat(lockInAnotherProcess(folder)).contains("another run uses");
+            assertThat(lockInAnotherProcess(folder)).contains("another process is using");
         }
-        assertThat(lockInAnotherProcess(folder)).contains("locked").doesNotContain("another run uses");
+        assertThat(lockInAnotherProcess(folder)).contains("locked").doesNotContain("another process is using");
     }
 
     private static String lockInAnotherProcess(Path folder) throws Exception {

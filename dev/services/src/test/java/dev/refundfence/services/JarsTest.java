@@ -31,7 +31,7 @@ class JarsTest {
     }
 
     @Test
-    void each_build_is_unpacked_once_although_all_have_one_time_and_the_last_two_are_kept() throws Exception {
+    void unpacks_each_build_once_and_keeps_last_two() throws Exception {
         Path first = unpacked(1);
         assertThat(first).hasSameBinaryContentAs(jar);
         assertThat(Jars.unpack(jar, folder)).isEqualTo(first);
@@ -45,7 +45,7 @@ class JarsTest {
     }
 
     @Test
-    void two_that_unpack_at_once_run_from_the_same_whole_folder() throws Exception {
+    void concurrent_unpacking_yields_one_complete_folder() throws Exception {
         Callable<Path> start = () -> Jars.unpack(jar, folder);
         try (ExecutorService both = Executors.newFixedThreadPool(2)) {
             List<Future<Path>> started = both.invokeAll(List.of(start, start));
@@ -59,7 +59,7 @@ class JarsTest {
     }
 
     @Test
-    void jar_that_is_not_there_is_to_be_built() {
+    void missing_jar_error_says_to_build() {
         assertThatThrownBy(() -> Jars.unpack(folder.resolve("none.jar"), folder))
                 .isInstanceOf(ServiceMissingException.class)
                 .hasMessageContaining("./refunds build");

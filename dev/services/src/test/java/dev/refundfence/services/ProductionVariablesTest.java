@@ -45,7 +45,7 @@ class ProductionVariablesTest {
     }
 
     @Test
-    void a_jvm_that_has_them_runs_no_test_and_prints_no_value() throws Exception {
+    void tests_abort_when_production_variables_are_set() throws Exception {
         assertThat(java(TestJvm.class.getName()))
                 .contains("TEMPORAL_ADDRESS", "JAVA_TOOL_OPTIONS", "Unset them")
                 .doesNotContain("real-", "HTTPS_PROXY")
@@ -53,14 +53,14 @@ class ProductionVariablesTest {
     }
 
     @Test
-    void a_child_process_inherits_none_and_reads_no_settings_file(@TempDir Path folder) throws Exception {
+    void child_process_inherits_no_production_settings(@TempDir Path folder) throws Exception {
         assertThat(java(Parent.class.getName(), "" + folder.resolve("env.log")))
                 .contains("HTTPS_PROXY=a-proxy", "REFUNDS_DB_URL=our-database", "TEMPORAL_CONFIG_FILE=/no/such/file")
                 .doesNotContain("real-");
     }
 
     @Test
-    void a_setting_for_tests_says_so_in_its_name() {
+    void only_test_prefixed_settings_are_used() {
         assertThat(ProductionVariables.testSettingsIn(
                         Map.of("TEST_REFUNDS_LEASE", "9s", "REFUNDS_DB_URL", "real", "TEST_SERVERS", "docker")))
                 .isEqualTo(Map.of("REFUNDS_LEASE", "9s"));

@@ -19,14 +19,14 @@ class ServerSourceTest {
     }
 
     @Test
-    void the_variable_limits_and_orders_the_sources() {
+    void environment_variable_selects_and_orders_sources() {
         assertThat(ServerSource.parse("")).containsExactly(ServerSource.values());
         assertThat(ServerSource.parse("conda-forge, docker"))
                 .containsExactly(ServerSource.CONDA_FORGE, ServerSource.DOCKER);
     }
 
     @Test
-    void an_unknown_source_is_rejected_with_the_known_ones() {
+    void unknown_source_error_lists_valid_sources() {
         assertThatThrownBy(() -> ServerSource.parse("podman"))
                 .hasMessageContainingAll("TEST_SERVERS", "podman", "docker,path,conda-forge,download,embedded");
     }

@@ -47,7 +47,7 @@ class StackTest {
 
     @Test
     @Tag("slow")
-    void stack_leaves_no_process_whether_it_is_stopped_or_killed() throws Exception {
+    void stop_or_kill_leaves_no_process() throws Exception {
         FakeService.packInto(home);
         Files.copy(Folders.home().resolve("docker-compose.yml"), home.resolve("docker-compose.yml"));
         // So that nothing is installed a second time.
@@ -76,7 +76,7 @@ class StackTest {
     }
 
     @Test
-    void busy_port_is_named_with_the_setting_that_changes_it() throws IOException {
+    void busy_port_error_includes_setting_to_change() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Map<StackPort, Integer> ports = StackPort.reserveFreePorts();
             ports.put(StackPort.LEDGER, taken.getLocalPort());
@@ -89,7 +89,7 @@ class StackTest {
     }
 
     @Test
-    void port_setting_that_is_no_port_is_rejected_by_name() {
+    void invalid_port_error_includes_setting_name() {
         assertThatThrownBy(() -> StackPort.choose(Map.of("STACK_TEMPORAL_PORT", "70000"), home))
                 .hasMessageContaining("STACK_TEMPORAL_PORT")
                 .hasMessageContaining("70000");
@@ -97,7 +97,7 @@ class StackTest {
     }
 
     @Test
-    void next_start_keeps_the_ports_unless_told_otherwise() {
+    void restart_keeps_ports_unless_overridden() {
         Map<StackPort, Integer> first = StackPort.choose(Map.of("STACK_LEDGER_PORT", "0"), home);
         StackPort.save(first, home);
 
@@ -107,7 +107,7 @@ class StackTest {
     }
 
     @Test
-    void saved_port_that_is_taken_changes_only_on_request() throws IOException {
+    void busy_saved_port_changes_only_on_request() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             StackPort.save(Map.of(StackPort.LEDGER, taken.getLocalPort()), home);
 
@@ -118,7 +118,7 @@ class StackTest {
     }
 
     @Test
-    void next_start_keeps_the_secrets() {
+    void restart_keeps_secrets() {
         var schema = new SchemaAccess("url", "owner", "owner-password", "user", "password");
         StackSettings first = new StackSettings(StackPlan.temporary(home), schema, schema);
         LoginFile.save(home, first);

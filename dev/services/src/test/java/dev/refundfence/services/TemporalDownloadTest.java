@@ -60,7 +60,7 @@ class TemporalDownloadTest {
     }
 
     @Test
-    void blocked_download_names_the_fix_and_is_tried_again_only_later() throws IOException {
+    void blocked_download_explains_fix_and_delays_retry() throws IOException {
         blocked = true;
         for (int start = 0; start < 2; start++) {
             assertThatThrownBy(this::download)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class TemporalServerTest {
     @Test
-    void shared_server_knows_the_search_attributes() {
+    void shared_server_has_search_attributes() {
         assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         TemporalServer server = TemporalServer.shared();
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
@@ -42,7 +42,7 @@ class TemporalServerTest {
     }
 
     @Test
-    void test_server_inside_the_jvm_answers_and_has_no_ui() {
+    void in_process_server_responds_without_ui() {
         try (TemporalServer server = TemporalServer.inJvm(0)) {
             assertThat(server.uiUrl()).isEmpty();
             assertThat(new TemporalAdminClient(server.address()).hasNamespace()).isTrue();
@@ -50,7 +50,7 @@ class TemporalServerTest {
     }
 
     @Test
-    void killed_server_comes_back_at_its_address_with_its_ui(@TempDir Path folder) throws Exception {
+    void killed_server_restarts_at_same_address_with_ui(@TempDir Path folder) throws Exception {
         TemporalOptions place = new TemporalOptions(folder, 0, 0, TemporalOptions.Storage.MEMORY_WITH_UI);
         try (TemporalServer server = TemporalServer.start(line -> {}, place)) {
             TemporalAdminClient probe = new TemporalAdminClient(server.address());

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class Bookkeeper {
 
     /**
-     * How often a request is tried after a duplicate key that is not its own. A refund that finds no debit inserts a cancelled entry under
-     * the debit's key. If the debit arrives just before, that insert fails, and the next try finds the debit.
+     * How often a request is tried after a duplicate key error on another entry. A refund that finds no debit inserts a cancelled entry
+     * under the debit's key. If the debit arrives just before that, the insert fails, and the next try finds the debit.
      */
     private static final int MAX_BOOKING_TRIES = 3;
 
@@ -132,8 +132,8 @@ public final class Bookkeeper {
         return new BookingResult.Rejected(new Rejection(
                 Reason.IDEMPOTENCY_KEY_CONFLICT,
                 "Idempotency-Key " + request.key().txId()
-                        + " was used for another operation, account, amount, currency or ref_tx; use a new key for a new"
-                        + " movement, or repeat the first request unchanged"));
+                        + " was already used with a different operation, account, amount, currency or ref_tx;"
+                        + " use a new key for a new transaction, or retry the original request unchanged"));
     }
 
     public sealed interface BookingResult {
@@ -148,7 +148,7 @@ public final class Bookkeeper {
         record Rejected(Rejection rejection) implements BookingResult {}
     }
 
-    /** What came of an attempt to make a pending refund succeed or fail, or to take a paid refund back. */
+    /** The result of completing or failing a pending refund, or of returning a paid refund. */
     public sealed interface ChangeResult {
 
         record Applied(EntryResult answer) implements ChangeResult {}

@@ -175,7 +175,7 @@ final class EntryRows {
     /** An update of a locked row must change exactly that row. Anything else is a bug, and the transaction rolls back. */
     static void requireOneRow(int rows, String what, Object identity) {
         if (rows != 1) {
-            throw new IllegalStateException(rows + " rows changed instead of one: " + what + " " + identity);
+            throw new IllegalStateException(rows + " rows were updated instead of one: " + what + " " + identity);
         }
     }
 

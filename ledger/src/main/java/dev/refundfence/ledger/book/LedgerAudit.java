@@ -163,7 +163,7 @@ public final class LedgerAudit {
 
         @Override
         public String toString() {
-            return whatDiffers + ": " + identity + " says " + stored + ", the entries say " + recomputed;
+            return whatDiffers + ": " + identity + " is stored as " + stored + ", but the entries give " + recomputed;
         }
     }
 }

@@ -4,7 +4,7 @@ package dev.refundfence.ledger.book;
 public enum Op {
     /** Takes money out of a wallet. */
     DEBIT,
-    /** Gives back money of one debit. */
+    /** Refunds all or part of a debit. */
     REFUND,
     /** Makes one debit final, so it can no longer be refunded. Moves no money. */
     SETTLEMENT

@@ -122,7 +122,9 @@ final class Rules {
         return referenced.op() == Op.DEBIT
                 ? Optional.empty()
                 : reject(
-                        Reason.REF_TX_INVALID, describeReference(referenced.key()) + " is not a debit; name the debit");
+                        Reason.REF_TX_INVALID,
+                        describeReference(referenced.key())
+                                + " is not a debit; set ref_tx to the debit's Idempotency-Key");
     }
 
     /**
@@ -133,7 +135,7 @@ final class Rules {
         return new Rejection(
                 Reason.REF_TX_UNKNOWN,
                 describeReference(debit)
-                        + " is not a known debit of this caller; send the debit, then repeat this request");
+                        + " is not a known debit of this caller; send the debit, then retry this request");
     }
 
     private static String describeReference(EntryKey debit) {

@@ -19,7 +19,7 @@ public enum Status {
     CANCELLED,
     /** Successful and pending refunds already cover the debit, or the debit moved no money. */
     NOTHING_TO_REFUND,
-    /** The amount exceeds what is left to refund; nothing moved. */
+    /** The amount exceeds the debit's refundable amount. No money moved. */
     EXCEEDS_REFUNDABLE,
     /** The debit is settled, so it cannot be refunded or settled again. */
     ALREADY_SETTLED,

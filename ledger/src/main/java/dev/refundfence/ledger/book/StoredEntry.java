@@ -25,13 +25,13 @@ record StoredEntry(
     }
 
     EntryKey debitKey() {
-        return key.withTxId(Objects.requireNonNull(refTx, "a debit names no other entry"));
+        return key.withTxId(Objects.requireNonNull(refTx, "a debit has no ref_tx"));
     }
 
     /** The response that was stored at this entry's last status change, marked as coming from an earlier request. */
     EntryResult replayedResult() {
         if (response == null) {
-            throw new IllegalStateException("a committed entry has no answer: " + key);
+            throw new IllegalStateException("a committed entry has no stored response: " + key);
         }
         return StoredJson.read(response).asReplay();
     }

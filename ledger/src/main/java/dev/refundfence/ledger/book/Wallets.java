@@ -50,12 +50,12 @@ public final class Wallets {
             return new OpenResult.AlreadyExists(existing);
         }
         String difference = existing.currency().equals(opening.currency())
-                ? "with another opening balance"
+                ? "with a different opening balance"
                 : "in " + existing.currency();
         return new OpenResult.Rejected(new Rejection(
                 Rejection.Reason.WALLET_CONFLICT,
                 "account_id " + existing.accountId() + " was created " + difference
-                        + "; repeat the first request unchanged, or choose another account_id"));
+                        + "; retry the original request unchanged, or choose another account_id"));
     }
 
     /** A request to create a wallet for {@code caller}. The opening balance is in minor units, and the ISO 4217 currency never changes. */

@@ -51,7 +51,7 @@ class BookController {
     record SettlementBody(String refTx) {}
 
     @PostMapping("/debits")
-    @Operation(operationId = "debit", summary = "Take money out of a wallet, once for each key")
+    @Operation(operationId = "debit", summary = "Debit a wallet")
     EntryResult debit(
             Principal caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
@@ -62,9 +62,9 @@ class BookController {
     }
 
     @PostMapping("/refunds")
-    @Operation(operationId = "refund", summary = "Give money of a debit back, once for each key")
-    @ApiResponse(responseCode = "200", description = "Decided")
-    @ApiResponse(responseCode = "202", description = "Pending")
+    @Operation(operationId = "refund", summary = "Refund all or part of a debit")
+    @ApiResponse(responseCode = "200", description = "The refund has a final status")
+    @ApiResponse(responseCode = "202", description = "The refund is pending")
     EntryResult refund(
             Principal caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
@@ -101,7 +101,7 @@ class BookController {
                 throw new ProblemException(
                         Reason.REQUEST_IN_PROGRESS,
                         "another request with Idempotency-Key " + request.key().txId()
-                                + " is being executed; send the same request again to get its result");
+                                + " is in progress; retry the same request to get its result");
             case BookingResult.Rejected rejected -> throw rejected.rejection().toException();
         };
     }

@@ -28,7 +28,7 @@ class LedgerProblemResponses extends ProblemResponses {
                 response,
                 new ProblemException(
                         Reason.BUSY,
-                        "the rows are locked or all connections are in use; nothing was booked, send the same request again",
+                        "the database is busy, and nothing was recorded; retry the same request",
                         SHORT_RETRY_AFTER));
     }
 
@@ -39,8 +39,7 @@ class LedgerProblemResponses extends ProblemResponses {
                 response,
                 new ProblemException(
                         RequestProblem.DATABASE_UNAVAILABLE,
-                        "whether it was booked is not known;"
-                                + " send the same request with the same Idempotency-Key again",
+                        "the request may or may not have been recorded; retry it with the same Idempotency-Key",
                         SHORT_RETRY_AFTER));
     }
 }

@@ -33,13 +33,13 @@ class LookupController {
     }
 
     @GetMapping("/transactions/{tx}")
-    @Operation(operationId = "getTransaction", summary = "Look an entry up by its key")
+    @Operation(operationId = "getTransaction", summary = "Retrieve an entry by its idempotency key")
     EntryResult getTransaction(Principal caller, @PathVariable String tx) {
         return book.find(new EntryKey(caller.getName(), tx)).orElseThrow(() -> notFound("transaction", tx));
     }
 
     @GetMapping("/debits/{tx}/refunds")
-    @Operation(operationId = "listRefunds", summary = "List the refunds of a debit, rejected ones too")
+    @Operation(operationId = "listRefunds", summary = "List a debit's refunds, including rejected ones")
     Page listRefunds(
             Principal caller,
             @PathVariable String tx,
@@ -49,7 +49,7 @@ class LookupController {
             @RequestParam(required = false)
                     @Pattern(
                             regexp = "^" + OperationKey.FORMAT_REGEX + "$",
-                            message = "must be a next_cursor of this listing, or be left out")
+                            message = "must be the next_cursor of a previous page, or be omitted")
                     @Nullable
                     String cursor) {
         EntryKey debit = new EntryKey(caller.getName(), tx);

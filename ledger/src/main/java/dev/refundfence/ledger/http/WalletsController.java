@@ -33,7 +33,7 @@ class WalletsController {
     record OpeningBody(String accountId, String currency, long balanceMinor) {}
 
     @PostMapping
-    @Operation(operationId = "openWallet", summary = "Create a wallet; safe to repeat")
+    @Operation(operationId = "openWallet", summary = "Create a wallet; safe to retry")
     @ApiResponse(responseCode = "200", description = "The wallet already exists")
     @ApiResponse(responseCode = "201", description = "The wallet was created")
     ResponseEntity<Wallet> open(Principal caller, @RequestBody OpeningBody body) {
@@ -47,7 +47,7 @@ class WalletsController {
     }
 
     @GetMapping("/{account}")
-    @Operation(operationId = "getWallet", summary = "Look a wallet up")
+    @Operation(operationId = "getWallet", summary = "Retrieve a wallet")
     Wallet show(Principal caller, @PathVariable String account) {
         return wallets.find(caller.getName(), account)
                 .orElseThrow(() -> new ProblemException(

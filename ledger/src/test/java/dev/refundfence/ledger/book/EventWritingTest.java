@@ -22,7 +22,7 @@ class EventWritingTest {
     private final Shop shop = Shop.with(ledger, 1000);
 
     @Test
-    void booking_that_is_rolled_back_leaves_no_event() {
+    void rolled_back_entry_writes_no_event() {
         shop.book(shop.debit("pay-1", 500));
         EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
         ledger.transactions().run(sql -> TransactionResult.rollBack(Posting.post(sql, refund, RefundTiming.AT_ONCE)));
@@ -39,7 +39,7 @@ class EventWritingTest {
     }
 
     @Test
-    void pending_refund_has_an_event_when_it_ends_and_another_when_it_is_returned() {
+    void finishing_and_returning_refund_each_write_event() {
         shop.book(shop.debit("pay-1", 500));
         EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
         ledger.book().bookOnce(refund, RefundTiming.PENDING);
@@ -51,7 +51,7 @@ class EventWritingTest {
     }
 
     @Test
-    void next_page_of_a_caller_is_read_by_its_index() throws SQLException {
+    void event_pagination_uses_index() throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement();
                 ResultSet plan = statement.executeQuery("EXPLAIN FORMAT=TRADITIONAL SELECT id FROM webhook_events"

@@ -46,58 +46,60 @@ class LedgerAuditTest {
     }
 
     @Test
-    void books_that_are_right_show_no_difference() {
+    void consistent_ledger_shows_no_difference() {
         bookSampleEntries();
         assertThat(ledger.audit().findDifferences()).noneMatch(this::isMine);
     }
 
     @Test
-    void balance_that_was_changed_by_hand_is_found() throws SQLException {
+    void detects_tampered_balance() throws SQLException {
         damage("UPDATE wallets SET balance_minor = balance_minor + 1");
-        assertFound("balance_minor of a wallet: " + shop.caller() + "/wallet says 661, the entries say 660");
+        assertFound(
+                "balance_minor of a wallet: " + shop.caller() + "/wallet is stored as 661, but the entries give 660");
     }
 
     @Test
-    void refunded_sum_that_was_changed_by_hand_is_found() throws SQLException {
+    void detects_tampered_refunded_total() throws SQLException {
         damage("UPDATE wallet_tx SET refunded_minor = 199 WHERE tx_id = 'pay-1'");
-        assertFound("refunded_minor of a debit: " + shop.caller() + "/pay-1 says 199, the entries say 200");
+        assertFound(
+                "refunded_minor of a debit: " + shop.caller() + "/pay-1 is stored as 199, but the entries give 200");
     }
 
     @Test
-    void pending_sum_that_was_changed_by_hand_is_found() throws SQLException {
+    void detects_tampered_pending_total() throws SQLException {
         damage("UPDATE wallet_tx SET pending_minor = 19 WHERE tx_id = 'pay-5'");
-        assertFound("pending_minor of a debit: " + shop.caller() + "/pay-5 says 19, the entries say 20");
+        assertFound("pending_minor of a debit: " + shop.caller() + "/pay-5 is stored as 19, but the entries give 20");
     }
 
     @Test
-    void settlement_that_was_taken_off_its_debit_by_hand_is_found() throws SQLException {
+    void detects_settlement_unlinked_from_debit() throws SQLException {
         damage("UPDATE wallet_tx SET settled_at = NULL WHERE tx_id = 'pay-4'");
-        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 says 0, the entries say 1");
+        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 is stored as 0, but the entries give 1");
     }
 
     @Test
-    void debit_that_was_settled_by_hand_is_found() throws SQLException {
+    void detects_debit_marked_settled_manually() throws SQLException {
         damage("DELETE FROM wallet_tx WHERE tx_id = 'settle-4'");
-        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 says 1, the entries say 0");
+        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 is stored as 1, but the entries give 0");
     }
 
     @Test
-    void settlement_of_another_wallet_than_its_debit_is_found() throws SQLException {
+    void detects_settlement_in_wrong_wallet() throws SQLException {
         shop.open("other", "TWD", 0);
         damage("UPDATE wallet_tx SET account_id = 'other' WHERE tx_id = 'settle-4'");
         assertFound("ref_tx of an entry: " + shop.caller()
-                + "/settle-4 says pay-4, the entries say no such debit of the" + " same wallet");
+                + "/settle-4 is stored as pay-4, but the entries give no such debit of the" + " same wallet");
     }
 
     @Test
-    void refund_whose_debit_is_gone_is_found() throws SQLException {
+    void detects_refund_with_missing_debit() throws SQLException {
         damage("DELETE FROM wallet_tx WHERE tx_id = 'pay-3'");
         assertFound("ref_tx of an entry: " + shop.caller()
-                + "/refund-3 says pay-3, the entries say no such debit of the" + " same wallet");
+                + "/refund-3 is stored as pay-3, but the entries give no such debit of the" + " same wallet");
     }
 
     @Test
-    void entry_whose_wallet_is_gone_is_found() throws SQLException {
+    void detects_entry_with_missing_wallet() throws SQLException {
         damage("DELETE FROM wallets");
         assertThat(ledger.audit().findDifferences().stream()
                         .filter(this::isMine)

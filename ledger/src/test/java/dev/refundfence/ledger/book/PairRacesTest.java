@@ -81,7 +81,7 @@ class PairRacesTest {
 
     @ParameterizedTest
     @MethodSource("pairs")
-    void two_at_once_end_as_one_after_the_other(Operation first, Operation second) throws Exception {
+    void concurrent_operations_match_sequential_result(Operation first, Operation second) throws Exception {
         Shop shop = prepared(first, second);
         sessions.holdWallet(shop);
         CompletableFuture<Object> one = inBackground(() -> first.run(shop, 1));

@@ -25,13 +25,13 @@ class RulesTest {
         "INSUFFICIENT_FUNDS, 500, 0,   1,   NOTHING_TO_REFUND",
         "CANCELLED,          0,   0,   1,   NOTHING_TO_REFUND"
     })
-    void refund_fits_what_its_debit_took(Status debit, long took, long refunded, long asked, Status answer) {
+    void refund_cannot_exceed_debit(Status debit, long took, long refunded, long asked, Status answer) {
         assertThat(Rules.refundStatus(debit(debit, took, refunded), asked)).isEqualTo(answer);
     }
 
     @ParameterizedTest
     @CsvSource({"500, 500, OK", "499, 500, INSUFFICIENT_FUNDS", "0, 1, INSUFFICIENT_FUNDS"})
-    void debit_takes_no_more_than_the_wallet_holds(long balance, long asked, Status answer) {
+    void debit_cannot_overdraw_wallet(long balance, long asked, Status answer) {
         assertThat(Rules.debitStatus(balance, asked)).isEqualTo(answer);
     }
 
@@ -43,7 +43,7 @@ class RulesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 1_000_000_000_000_000L})
-    void amount_at_the_edge_is_fine(long amount) {
+    void boundary_amount_is_valid(long amount) {
         assertThat(reason(debit(new Movement("w", amount, "TWD")))).isEmpty();
     }
 

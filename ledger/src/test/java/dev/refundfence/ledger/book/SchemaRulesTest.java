@@ -58,8 +58,7 @@ class SchemaRulesTest {
                 "amount_minor = 1000000000000001        | settle   | amount_in_range",
                 "ref_tx = NULL                          | settle   | only_debits_stand_alone"
             })
-    void row_that_the_tables_of_states_do_not_allow_is_rejected(String change, String txId, String constraint)
-            throws SQLException {
+    void database_rejects_row_in_invalid_state(String change, String txId, String constraint) throws SQLException {
         Shop shop = shopWithSampleEntries();
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement()) {

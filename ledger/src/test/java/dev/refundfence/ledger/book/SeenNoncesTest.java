@@ -24,7 +24,7 @@ class SeenNoncesTest {
     private final String caller = TestLedger.unconfiguredCaller();
 
     @Test
-    void nonce_within_the_horizon_stays_rejected_and_an_older_one_is_forgotten() throws SQLException {
+    void keeps_recent_nonces_and_forgets_old_ones() throws SQLException {
         seen("young", 200);
         seen("old", 400);
         assertThat(nonces.prune(HORIZON)).isPositive();
@@ -33,7 +33,7 @@ class SeenNoncesTest {
     }
 
     @Test
-    void more_than_a_page_of_old_ones_goes_in_one_pruning() throws SQLException {
+    void pruning_deletes_more_than_one_page() throws SQLException {
         try (Connection session = ledger.session();
                 PreparedStatement rows = session.prepareStatement("INSERT INTO request_nonces VALUES ('" + caller
                         + "', '/p', ?, UTC_TIMESTAMP(6) - INTERVAL 400 SECOND)")) {
@@ -48,7 +48,7 @@ class SeenNoncesTest {
     }
 
     @Test
-    void oldest_are_found_by_their_index_and_the_others_are_not_read() throws SQLException {
+    void pruning_reads_only_expired_nonces() throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement();
                 ResultSet plan = statement.executeQuery("EXPLAIN FORMAT=TRADITIONAL DELETE FROM request_nonces"

@@ -21,13 +21,13 @@ class StateTableTest {
 
     @ParameterizedTest
     @EnumSource(Cause.class)
-    void change_of_an_entry_that_has_no_row_is_rejected_by_state_and_cause(Cause cause) {
+    void rejects_undefined_entry_transition(Cause cause) {
         assertRejectsAllOthers(StateTable.ENTRIES, Status.values(), cause);
     }
 
     @ParameterizedTest
     @EnumSource(Cause.class)
-    void change_of_a_debit_that_has_no_row_is_rejected_by_state_and_cause(Cause cause) {
+    void rejects_undefined_debit_transition(Cause cause) {
         assertRejectsAllOthers(StateTable.DEBITS, DebitState.values(), cause);
     }
 
@@ -52,7 +52,7 @@ class StateTableTest {
     }
 
     @Test
-    void duplicate_row_is_rejected() {
+    void rejects_duplicate_transition() {
         AllowedChange<DebitState> row = new AllowedChange<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED);
         assertThatThrownBy(() -> new StateTable<>("a debit", List.of(row, row)))
                 .isInstanceOf(IllegalStateException.class)
@@ -60,14 +60,14 @@ class StateTableTest {
     }
 
     @Test
-    void rows_are_immutable() {
+    void transitions_are_immutable() {
         AllowedChange<DebitState> row = new AllowedChange<>(DebitState.SETTLED, Cause.REFUND, DebitState.REFUNDED);
         assertThatThrownBy(() -> StateTable.DEBITS.allowedChanges().add(row))
                 .isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test
-    void every_status_and_every_cause_has_a_row() {
+    void every_status_and_cause_has_transition() {
         assertThat(StateTable.ENTRIES.allowedChanges())
                 .extracting(AllowedChange::to)
                 .containsAll(EnumSet.allOf(Status.class));
@@ -78,7 +78,7 @@ class StateTableTest {
 
     /** Rejections and settlements are final. */
     @Test
-    void only_pending_and_booked_refunds_change_again_and_nothing_leads_out_of_settled() {
+    void only_pending_or_successful_entries_change_status() {
         assertThat(left(StateTable.ENTRIES)).containsExactlyInAnyOrder(Status.PENDING, Status.OK);
         assertThat(left(StateTable.DEBITS)).containsExactlyInAnyOrder(DebitState.OPEN, DebitState.REFUNDED);
     }
@@ -91,7 +91,7 @@ class StateTableTest {
     }
 
     @Test
-    void every_refund_transition_has_a_row() {
+    void every_refund_transition_is_defined() {
         assertThat(Stream.of(Transition.values())
                         .map(transition -> new AllowedChange<>(transition.from, transition.cause, transition.to)))
                 .isSubsetOf(StateTable.ENTRIES.allowedChanges());

@@ -27,7 +27,7 @@ final class StatesPage {
                 The status transitions of an entry:
 
                 %s
-                The state transitions of a booked debit:
+                The state transitions of a successful debit:
 
                 %s
                 """.formatted(table(StateTable.ENTRIES), table(StateTable.DEBITS));

@@ -13,7 +13,7 @@ class StatesPageTest {
     private static final Path PAGE = Folders.home().resolve("docs/reference/ledger.md");
 
     @Test
-    void the_checked_in_part_of_the_page_is_what_the_tables_say() throws IOException {
+    void documentation_matches_state_tables() throws IOException {
         String page = Files.readString(PAGE);
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             page = StatesPage.renewed(page);

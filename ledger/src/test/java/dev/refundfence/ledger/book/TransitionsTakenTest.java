@@ -124,14 +124,14 @@ class TransitionsTakenTest {
     private final Shop shop = Shop.with(ledger, 1000);
 
     @Test
-    void every_row_has_a_test_that_takes_it() {
+    void every_transition_has_test() {
         assertThat(ENTRIES.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.ENTRIES.allowedChanges());
         assertThat(DEBITS.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.DEBITS.allowedChanges());
     }
 
     @ParameterizedTest
     @MethodSource("entries")
-    void row_of_an_entry_is_taken(AllowedChange<Status> row) {
+    void entry_transition_is_exercised(AllowedChange<Status> row) {
         prepare(ENTRIES.get(row));
         assertThat(stored("x").map(StoredEntry::status)).isEqualTo(Optional.ofNullable(row.from()));
         ENTRIES.get(row).step().accept(shop);
@@ -142,7 +142,7 @@ class TransitionsTakenTest {
 
     @ParameterizedTest
     @MethodSource("debits")
-    void row_of_a_debit_is_taken(AllowedChange<DebitState> row) {
+    void debit_transition_is_exercised(AllowedChange<DebitState> row) {
         prepare(DEBITS.get(row));
         assertThat(stateOfDebit()).isEqualTo(row.from());
         DEBITS.get(row).step().accept(shop);

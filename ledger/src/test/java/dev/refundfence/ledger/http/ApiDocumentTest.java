@@ -40,7 +40,7 @@ class ApiDocumentTest {
     }
 
     @Test
-    void every_call_of_the_controllers_is_in_the_document_and_no_other() {
+    void document_lists_exactly_the_implemented_endpoints() {
         List<String> documented = document.path("paths").properties().stream()
                 .flatMap(path -> path.getValue().propertyNames().stream()
                         .map(method -> method.toUpperCase(Locale.ROOT) + " " + path.getKey()))
@@ -54,7 +54,7 @@ class ApiDocumentTest {
     }
 
     @Test
-    void every_endpoint_has_a_summary_and_every_error_code_appears() {
+    void documents_all_endpoint_summaries_and_error_codes() {
         assertThat(operations()).allMatch(operation -> operation.has("summary"));
         assertThat(document.at("/components/schemas/Problem/properties/code/enum")
                         .values())
@@ -66,7 +66,7 @@ class ApiDocumentTest {
     }
 
     @Test
-    void fields_are_described_as_they_are_written() {
+    void documented_fields_match_json() {
         JsonNode schema = document.at("/components/schemas/EntryResult");
         assertThat(schema.path("properties").propertyNames()).contains("refunded_minor", "ref_tx");
         assertThat(schema.path("required").values())

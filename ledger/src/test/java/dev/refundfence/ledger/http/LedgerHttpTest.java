@@ -17,7 +17,7 @@ class LedgerHttpTest {
     private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
 
     @Test
-    void debit_answers_everything_a_caller_needs_to_check() {
+    void debit_response_includes_fields_for_verification() {
         Response response = caller.debit("pay-1", 300);
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.type()).isEqualTo("application/json");
@@ -28,7 +28,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void refund_answers_the_debit_that_it_refunded_and_what_it_moved() {
+    void refund_response_includes_debit_and_amount() {
         caller.debit("pay-1", 300);
         Response response = caller.refund("refund-1", "pay-1", 100);
         assertThat(response.status()).isEqualTo(200);
@@ -38,7 +38,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void same_request_again_is_answered_the_same_but_replayed() {
+    void repeated_request_returns_replayed_response() {
         String first = caller.debit("pay-1", 300).raw().body();
         Response again = caller.debit("pay-1", 300);
         assertThat(again.status()).isEqualTo(200);
@@ -46,7 +46,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void business_rejections_are_answers_with_200_and_are_replayed() {
+    void business_rejections_return_200_and_are_replayed() {
         assertThat(caller.debit("pay-1", 5000).text("status")).isEqualTo("INSUFFICIENT_FUNDS");
         Response again = caller.debit("pay-1", 5000);
         assertThat(again.status()).isEqualTo(200);
@@ -56,7 +56,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void refund_before_its_debit_cancels_it() {
+    void refund_arriving_before_debit_cancels_debit() {
         Response refund = caller.refund("refund-1", "pay-1", 300);
         assertThat(refund.text("status")).isEqualTo("OK");
         assertThat(refund.number("refunded_minor")).isZero();
@@ -64,7 +64,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void same_key_with_another_meaning_is_a_conflict() {
+    void same_key_with_different_request_conflicts() {
         caller.debit("pay-1", 300);
         Response response = caller.debit("pay-1", 301);
         assertThat(response.status()).isEqualTo(422);
@@ -87,14 +87,14 @@ class LedgerHttpTest {
     }
 
     @Test
-    void key_with_every_allowed_sign_is_looked_up() {
+    void looks_up_key_with_all_allowed_characters() {
         String key = "A.z_0:9@-..";
         caller.debit(key, 300);
         assertThat(caller.get("/ledger/v1/transactions/" + key).text("tx_id")).isEqualTo(key);
     }
 
     @Test
-    void refunds_of_a_debit_come_in_pages() {
+    void refund_list_is_paginated() {
         caller.debit("pay-1", 300);
         List.of("r1", "r2", "r3").forEach(key -> caller.refund(key, "pay-1", 150));
         Response first = caller.get("/ledger/v1/debits/pay-1/refunds?limit=2");
@@ -107,7 +107,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void wallet_is_201_when_made_and_200_when_made_again() {
+    void opening_wallet_returns_201_then_200() {
         LedgerClient other = LedgerClient.fresh(ledger);
         String body = "{\"account_id\":\"w\",\"currency\":\"JPY\",\"balance_minor\":5}";
         assertThat(other.post("/ledger/v1/wallets", null, body).status()).isEqualTo(201);
@@ -120,7 +120,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void nothing_of_another_caller_can_be_seen_or_touched() {
+    void callers_cannot_access_each_others_data() {
         caller.debit("pay-1", 300);
         LedgerClient stranger = LedgerClient.fresh(ledger);
         assertThat(stranger.get("/ledger/v1/wallets/w").status()).isEqualTo(404);
@@ -131,7 +131,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void answer_is_json_whatever_the_caller_accepts_because_a_406_would_hide_a_booking() {
+    void responds_with_json_regardless_of_accept_header() {
         String body = "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"}";
         Response response = LedgerClient.send(caller.signed("POST", "/ledger/v1/debits", "pay-1", body)
                 .header("Accept", "text/html")
@@ -141,7 +141,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void body_of_exactly_the_limit_is_taken() {
+    void accepts_body_at_size_limit() {
         String body = "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"}";
         assertThat(caller.post(
                                 "/ledger/v1/debits",
@@ -152,7 +152,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void greatest_amount_is_booked_to_the_last_unit() {
+    void maximum_amount_is_recorded_exactly() {
         LedgerClient rich = LedgerClient.withWallet(ledger, 1_000_000_000_000_000L);
         assertThat(rich.debit("pay-1", 999_999_999_999_999L).number("balance_minor"))
                 .isOne();

@@ -43,9 +43,9 @@ class RejectedCallsTest {
             quoteCharacter = '`',
             value = {
                 "nothing                                                          | not well-formed",
-                "``                                                               | one JSON object",
+                "``                                                               | a JSON object with all required fields",
                 "null                                                             | JSON object, not null",
-                "[]                                                               | one JSON object",
+                "[]                                                               | a JSON object with all required fields",
                 "{\"account_id\":\"w\",\"amount_minor\":300}                      | currency",
                 "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":null}    | currency",
                 "{\"account_id\":\"w\",\"amount_minor\":300.0,\"currency\":\"TWD\"}   | amount_minor is missing or must be a whole number",
@@ -53,7 +53,7 @@ class RejectedCallsTest {
                 "{\"account_id\":\"w\",\"amount_minor\":\"300\",\"currency\":\"TWD\"} | amount_minor is missing or must be a whole number",
                 "{\"account_id\":\"w\",\"amount_minor\":true,\"currency\":\"TWD\"}    | amount_minor is missing or must be a whole number",
                 "{\"account_id\":\"w\",\"amount_minor\":9223372036854775808,\"currency\":\"TWD\"} | out of range",
-                "{\"account_id\":7,\"amount_minor\":300,\"currency\":\"TWD\"}     | account_id is missing or must be a text",
+                "{\"account_id\":7,\"amount_minor\":300,\"currency\":\"TWD\"}     | account_id is missing or must be a string",
                 "{\"account_id\":\"a b\",\"amount_minor\":300,\"currency\":\"TWD\"} | account_id must be 1 to 128",
                 "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\",\"note\":1} | note is not known",
                 "{\"account_id\":\"w\",\"Amount_minor\":300,\"currency\":\"TWD\"} | amount_minor is missing",
@@ -83,7 +83,7 @@ class RejectedCallsTest {
         "w, 300, USD, currency_mismatch",
         "v, 300, TWD, account_unknown"
     })
-    void meaning_that_cannot_be_booked_is_rejected(String account, long amount, String currency, String code) {
+    void rejects_semantically_invalid_request(String account, long amount, String currency, String code) {
         Response response = caller.post(
                 DEBITS,
                 "pay-1",
@@ -94,7 +94,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void settlement_of_a_debit_that_has_not_come_is_rejected() {
+    void rejects_settlement_of_unknown_debit() {
         Response response = caller.settle("settle-1", "pay-1");
         assertThat(response.status()).isEqualTo(422);
         assertThat(response.code()).isEqualTo("ref_tx_unknown");
@@ -111,7 +111,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void key_is_asked_for_and_has_at_most_128_characters_and_comes_once() {
+    void requires_one_key_of_at_most_128_characters() {
         assertThat(caller.post(DEBITS, null, GOOD).code()).isEqualTo("idempotency_key_missing");
         assertThat(caller.post(DEBITS, "k".repeat(129), GOOD).code()).isEqualTo("idempotency_key_invalid");
         Response twice = LedgerClient.send(caller.signed("POST", DEBITS, "pay-1, pay-2", GOOD)
@@ -131,7 +131,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void size_is_checked_before_the_media_type_announced_or_not() {
+    void size_is_checked_before_media_type() {
         byte[] large = new byte[64 * 1024 + 1];
         HttpRequest.Builder announced = unsigned().POST(BodyPublishers.ofByteArray(large));
         assertThat(LedgerClient.send(announced).code()).isEqualTo("body_too_large");
@@ -143,7 +143,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void media_type_is_checked_before_the_signature_and_that_before_the_key_and_that_before_the_body() {
+    void checks_media_type_signature_key_then_body() {
         HttpRequest.Builder nobody = unsigned().POST(BodyPublishers.ofString("{"));
         Response response = LedgerClient.send(nobody);
         assertThat(response.status()).isEqualTo(415);
@@ -165,7 +165,7 @@ class RejectedCallsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"limit=0", "limit=501", "limit=x", "limit=1&limit=2", "cursor=a%20b"})
-    void malformed_page_is_rejected(String query) {
+    void rejects_malformed_pagination_parameters(String query) {
         Response response = caller.get("/ledger/v1/debits/pay-1/refunds?" + query);
         assertThat(response.status()).isEqualTo(400);
         assertThat(response.code()).isEqualTo("parameter_invalid");

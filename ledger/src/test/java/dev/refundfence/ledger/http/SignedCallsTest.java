@@ -44,7 +44,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void changed_body_key_or_digest_is_rejected_and_nothing_is_booked() {
+    void rejects_tampered_body_key_or_digest() {
         rejected(debit().POST(BodyPublishers.ofString(BODY.replace("300", "301"))), "signature_invalid");
         rejected(debit().setHeader("Idempotency-Key", "pay-2"), "signature_invalid");
         rejected(debit().setHeader("Content-Digest", "sha-256=:AAAA:"), "signature_invalid");
@@ -52,7 +52,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void body_whose_digest_is_left_out_is_rejected() {
+    void rejects_body_without_digest() {
         HttpRequest.Builder bare = HttpRequest.newBuilder(ledger.at(DEBITS))
                 .POST(BodyPublishers.ofString(BODY))
                 .header("Content-Type", "application/json")
@@ -63,7 +63,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void signature_of_one_caller_does_not_open_another_ones_books() {
+    void signature_gives_no_access_to_other_caller() {
         LedgerClient other = LedgerClient.fresh(ledger);
         HttpRequest.Builder disguised = other.signed("GET", "/ledger/v1/wallets/w", null, "");
         assertThat(LedgerClient.send(disguised).status()).isEqualTo(404);
@@ -76,7 +76,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void same_signature_again_is_rejected_on_its_path_though_the_books_would_repeat_their_answer() {
+    void rejects_replayed_signature() {
         HttpRequest.Builder debit = debit();
         assertThat(LedgerClient.send(debit).status()).isEqualTo(200);
         rejected(debit, "replayed_request");
@@ -87,20 +87,20 @@ class SignedCallsTest {
     }
 
     @Test
-    void nonce_of_an_invalid_request_is_used_up_too() {
+    void invalid_request_still_consumes_nonce() {
         HttpRequest.Builder wrong = caller.signed("POST", DEBITS, "pay-1", "{");
         assertThat(LedgerClient.send(wrong).code()).isEqualTo("body_invalid");
         rejected(wrong, "replayed_request");
     }
 
     @Test
-    void path_that_is_longer_than_any_name_is_not_found() {
+    void overlong_path_returns_not_found() {
         String path = "/ledger/v1/transactions/" + "x".repeat(600);
         assertThat(caller.get(path).code()).isEqualTo("not_found");
     }
 
     @Test
-    void body_of_a_lookup_counts_too() {
+    void signature_covers_lookup_body() {
         byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
         HttpRequest.Builder signed = caller.signed("GET", "/ledger/v1/wallets/w", null, body);
         assertThat(LedgerClient.send(signed).status()).isEqualTo(200);

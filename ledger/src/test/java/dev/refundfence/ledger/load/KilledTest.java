@@ -57,7 +57,7 @@ class KilledTest {
     }
 
     @Test
-    void ledger_and_database_killed_again_and_again_lose_nothing() throws Exception {
+    void repeated_ledger_and_database_crashes_lose_nothing() throws Exception {
         for (int round = 0; round < CALLER_NAMES.length; round++) {
             survives(
                     CALLER_NAMES[round],

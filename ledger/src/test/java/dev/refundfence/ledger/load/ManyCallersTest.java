@@ -41,20 +41,20 @@ class ManyCallersTest {
     }
 
     @Test
-    void batch_that_a_schedule_runs_twice_is_paid_once() {
+    void batch_run_twice_pays_once() {
         payTwice(150);
     }
 
     @Test
     @Tag("long")
     @Tag("ledger")
-    void large_batch_that_a_schedule_runs_twice_is_paid_once() {
+    void large_batch_run_twice_pays_once() {
         payTwice(MANY_KEYS);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
-    void mixed_workload_adds_up_at_every_moment_and_matches_the_responses(int wallets) {
+    void mixed_workload_stays_consistent_with_responses(int wallets) {
         mixed(wallets, 120);
     }
 
@@ -62,12 +62,12 @@ class ManyCallersTest {
     @Tag("ledger")
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 100})
-    void mixed_business_adds_up_also_when_there_is_much_of_it(int wallets) {
+    void large_mixed_workload_stays_consistent(int wallets) {
         mixed(wallets, MANY_KEYS);
     }
 
     @Test
-    void request_without_a_free_connection_gets_busy_and_books_nothing() throws SQLException {
+    void exhausted_connection_pool_returns_busy() throws SQLException {
         LedgerClient caller = LedgerClient.withWallet(ledger, 100);
         DataSource pool = ledger.beans(DataSource.class).iterator().next();
         List<Connection> held = new ArrayList<>();

@@ -55,7 +55,7 @@ class OneKeyTest {
     }
 
     @Test
-    void fifty_requests_with_one_key_are_one_execution_and_forty_nine_replays() throws Exception {
+    void fifty_requests_with_one_key_execute_once() throws Exception {
         Request request = Request.debit("pay-1", "w", 300);
         sessions.hold("SELECT * FROM wallets WHERE caller = '" + caller.caller() + "' FOR UPDATE");
         CompletableFuture<Responses> running = inBackground(Collections.nCopies(CALLERS, request));
@@ -72,7 +72,7 @@ class OneKeyTest {
 
     /** Each holder of the key rolls back while all others wait for it, so InnoDB repeatedly aborts all but one. */
     @Test
-    void fifty_invalid_requests_with_one_key_are_rejected_and_leave_the_key_free() throws Exception {
+    void invalid_requests_do_not_consume_key() throws Exception {
         Request request = Request.settlement("settle-1", "pay-1");
 
         Responses responses =
@@ -87,8 +87,7 @@ class OneKeyTest {
 
     @ParameterizedTest
     @CsvSource({"25, 500, NOTHING_TO_REFUND", "30, 480, EXCEEDS_REFUNDABLE"})
-    void fifty_refunds_of_one_debit_add_up_to_no_more_than_it(int amount, int refunded, String rejection)
-            throws Exception {
+    void fifty_refunds_never_exceed_their_debit(int amount, int refunded, String rejection) throws Exception {
         caller.debit("pay-1", 500);
         List<Request> refunds = IntStream.range(0, CALLERS)
                 .mapToObj(i -> Request.refund("refund-" + i, "pay-1", "w", amount))

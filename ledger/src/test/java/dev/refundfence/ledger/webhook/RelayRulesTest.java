@@ -66,7 +66,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void refund_is_delivered_once_and_its_debit_has_no_event() throws SQLException {
+    void delivers_refund_event_once_and_no_debit_event() throws SQLException {
         caller.refund("refund-1", "pay-1", 300);
         caller.refund("refund-1", "pay-1", 300);
         round();
@@ -81,7 +81,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void rejected_refund_is_delivered_as_failed_with_its_reason() {
+    void rejected_refund_is_delivered_as_failed() {
         caller.refund("refund-1", "pay-1", 1001);
         round();
         assertThat(receiver.arrivals.getFirst().json().path("type").asString()).isEqualTo("refund.failed");
@@ -102,7 +102,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void refund_before_its_debit_is_delivered_with_nothing_moved_and_the_tombstone_has_no_event() {
+    void refund_before_debit_delivers_one_zero_amount_event() {
         caller.refund("refund-1", "pay-2", 300);
         caller.debit("pay-2", 300);
         round();
@@ -118,7 +118,7 @@ class RelayRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {500, 503, 404, 410, 304})
-    void other_answer_than_2xx_is_tried_again_with_the_same_id_and_bytes(int status) throws SQLException {
+    void retries_non_2xx_with_same_id_and_body(int status) throws SQLException {
         refunds(1);
         receiver.behaviour = Receiver.status(status);
         round();
@@ -144,12 +144,12 @@ class RelayRulesTest {
     }
 
     @Test
-    void event_is_sent_again_after_a_time_out() throws Exception {
+    void retries_after_timeout() throws Exception {
         refunds(1);
         CompletableFuture<Void> end = new CompletableFuture<>();
         receiver.behaviour = Receiver.after(end);
         relay(new HttpWebhookSender(Clock.systemUTC(), Duration.ofSeconds(1))).deliverPage();
-        assertThat(rows.states()).containsExactly("put off 1 no answer within 1 s");
+        assertThat(rows.states()).containsExactly("put off 1 no response within 1 s");
         end.complete(null);
         rows.makeDue();
         round();
@@ -158,7 +158,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void receiver_that_is_not_there_is_tried_again() throws SQLException {
+    void retries_unreachable_receiver() throws SQLException {
         refunds(1);
         receiver.close();
         round();
@@ -166,7 +166,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void answer_that_never_ends_is_not_read() throws SQLException {
+    void endless_response_is_not_read() throws SQLException {
         refunds(1);
         receiver.behaviour = Receiver.endlessly();
         round();
@@ -174,7 +174,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void two_relays_share_a_backlog_and_neither_sends_what_the_other_is_sending() throws Exception {
+    void two_relays_never_send_same_event_concurrently() throws Exception {
         refunds(Relay.PAGE_SIZE + 5);
         CompletableFuture<Void> sent = new CompletableFuture<>();
         WebhookSender waits = (webhook, event) -> {
@@ -194,7 +194,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void what_another_is_taking_at_this_moment_is_passed_over_without_waiting() throws SQLException {
+    void skips_events_locked_by_another_relay() throws SQLException {
         refunds(2);
         try (Connection other = ledger.session();
                 Statement statement = other.createStatement()) {
@@ -208,7 +208,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void relay_that_dies_between_sending_and_marking_leaves_it_to_be_sent_again() throws SQLException {
+    void event_is_resent_after_relay_crash() throws SQLException {
         refunds(1);
         relay((webhook, event) -> {
                     sender.send(webhook, event);
@@ -226,7 +226,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void late_failure_of_a_try_that_another_took_over_changes_nothing() throws SQLException {
+    void late_failure_after_takeover_changes_nothing() throws SQLException {
         refunds(1);
         DueEvent late = take().getFirst();
         rows.makeDue();
@@ -240,7 +240,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void event_of_more_than_three_days_dies_with_its_last_failure_and_stays_to_be_seen() throws SQLException {
+    void event_becomes_undeliverable_after_three_days() throws SQLException {
         refunds(1);
         rows.makeOld(3);
         receiver.behaviour = Receiver.status(500);
@@ -251,7 +251,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void events_of_another_caller_are_left_to_its_own_relay() throws SQLException {
+    void relay_skips_events_of_other_callers() throws SQLException {
         LedgerClient other = LedgerClient.withWallet(ledger, 1000);
         other.refund("refund-1", "pay-1", 300);
         round();

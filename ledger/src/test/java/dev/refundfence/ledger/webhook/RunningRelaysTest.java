@@ -33,7 +33,7 @@ class RunningRelaysTest {
 
     @Test
     @Timeout(180)
-    void caller_with_a_webhook_receives_only_its_refunds_and_the_secret_is_not_logged() throws Exception {
+    void caller_receives_only_own_events_without_logging_secret() throws Exception {
         try (Receiver receiver = Receiver.open()) {
             receiver.behaviour = Receiver.status(500);
             try (TestLedger ledger = ledger(receiver)) {
@@ -51,7 +51,7 @@ class RunningRelaysTest {
             }
         }
         assertThat(log())
-                .contains("of shop not delivered (try 1): HTTP 500")
+                .contains("for shop was not delivered (attempt 1): HTTP 500")
                 .doesNotContain(Receiver.SECRET, Receiver.SECRET.substring("whsec_".length()), TestLedger.SECRET);
     }
 

@@ -57,7 +57,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
                 lowerCaseConstants(parameter.getSchema());
             } else if (parameter.getName().equals(IdempotencyKeyCheck.IDEMPOTENCY_KEY)) {
                 parameter
-                        .description("Names the business fact, the same in every repetition")
+                        .description("A unique key that identifies the operation. Use the same key for every retry.")
                         .getSchema()
                         .pattern("^" + OperationKey.FORMAT_REGEX + "$");
             }
@@ -74,11 +74,13 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
                 .getResponses()
                 .addApiResponse(
                         "4XX",
-                        new ApiResponse().description("Rejected; code says why").content(problem))
+                        new ApiResponse()
+                                .description("The request was rejected. The code field gives the reason.")
+                                .content(problem))
                 .addApiResponse(
                         "5XX",
                         new ApiResponse()
-                                .description("The outcome is unknown; send the same request again")
+                                .description("The request may or may not have been applied. Retry the same request.")
                                 .content(problem));
         return operation;
     }
@@ -88,7 +90,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
         document.info(new Info()
                 .title(title)
                 .version(BuildVersion.get())
-                .description("Amounts are integers of minor units."));
+                .description("Amounts are integers in the currency's minor unit, such as cents."));
         recordTypesBySchemaName.forEach((name, type) -> {
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {

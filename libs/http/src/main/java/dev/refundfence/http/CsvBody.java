@@ -9,12 +9,13 @@ import java.security.DigestInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request body of {@code text/csv}, or an Excel workbook, that is too large for memory. The signature of its request is verified before a byte is read, and
+ * A request body of {@code text/csv}, or an Excel workbook, that is too large for memory. The signature of its request is verified before
+ * a byte is read, and
  * the body's digest when the last byte has been read. Not thread-safe.
  */
 public final class CsvBody {
 
-    /** The request attribute under which a controller takes it. */
+    /** The request attribute from which a controller reads the body. */
     public static final String ATTRIBUTE = "refundfence.file";
 
     private final HttpServletRequest request;
@@ -54,8 +55,8 @@ public final class CsvBody {
                     if (!expected.matchesBodyDigest(body.getMessageDigest().digest())) {
                         throw new ProblemException(
                                 RequestProblem.SIGNATURE_INVALID,
-                                "Content-Digest must be sha-256=:<base64>: of the raw body, and nothing was stored;"
-                                        + " did the file change while it was sent?");
+                                "Content-Digest must be sha-256=:<base64>: of the raw body. Nothing was stored; check that the"
+                                        + " file did not change during the upload");
                     }
                     isVerified = true;
                 }

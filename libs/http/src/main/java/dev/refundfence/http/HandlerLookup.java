@@ -21,7 +21,7 @@ public final class HandlerLookup {
     /**
      * The method; null if no controller has the path.
      *
-     * @throws ServletException as Spring MVC would, if a controller has the path but does not take the request's method or media type
+     * @throws ServletException as Spring MVC would, if a controller has the path but does not support the request's method or media type
      */
     public @Nullable HandlerMethod find(HttpServletRequest request) throws ServletException {
         ServletRequestPathUtils.parseAndCache(request);

@@ -18,7 +18,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Rejects a request with an overlong address or header, or a path outside the servlet context path, before any other filter or controller
+ * Rejects a request whose URL or header is too long, or whose path is outside the servlet context path, before any other filter or controller
  * parses it. Thread-safe.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -27,13 +27,12 @@ public final class HeaderLimitFilter implements Filter {
     // In characters. The longest header of our own clients, Signature-Input, has under 400.
     private static final int MAX_HEADER_LENGTH = 2_048;
 
-    // The headers that we parse or repeat. Others are limited only by Tomcat, all together, because an authenticating
-    // proxy
-    // adds tokens, groups and certificates of many kilobytes, in Authorization too.
+    // The headers that we parse or echo. Other headers, including Authorization, are subject only to Tomcat's total
+    // limit, because an authenticating proxy may add many kilobytes of tokens, groups and certificates.
     private static final Pattern LIMITED_HEADER = Pattern.compile(
             "(?i).*signature.*|(accept|content-|paypal-|webhook-).*|idempotency-key|origin|host|x-forwarded-(host|prefix)");
 
-    // Of the request's address and of Referer, which a redirect may repeat.
+    // Applies to the request's URL and to the Referer header, which a redirect may repeat.
     private static final int MAX_URL_LENGTH = 8_192;
 
     @Override
@@ -44,21 +43,21 @@ public final class HeaderLimitFilter implements Filter {
             int limit = limitOf(name);
             // A repeated header is measured as a whole, because parsers join its values.
             if (String.join(",", Collections.list(request.getHeaders(name))).length() > limit) {
-                reject(response, "the header " + name + " may have at most " + limit + " characters");
+                reject(response, "the header " + name + " must have at most " + limit + " characters");
                 return;
             }
         }
         if (request.getRequestURI().length()
                         + Objects.toString(request.getQueryString(), "").length()
                 > MAX_URL_LENGTH) {
-            reject(response, "the path and query may have at most " + MAX_URL_LENGTH + " characters");
+            reject(response, "the path and query must have at most " + MAX_URL_LENGTH + " characters");
             return;
         }
         // With the context path /refunds, Tomcat also accepts //refunds, for which Spring would throw. Reject such a
         // path here.
         String contextPath = request.getServletContext().getContextPath();
         if (!contextPath.isEmpty() && !request.getRequestURI().startsWith(contextPath)) {
-            reject(response, "the path must begin with " + contextPath);
+            reject(response, "the path must start with " + contextPath);
             return;
         }
         chain.doFilter(withEnglishLocale(request), response);

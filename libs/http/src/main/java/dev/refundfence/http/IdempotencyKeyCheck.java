@@ -37,7 +37,8 @@ public final class IdempotencyKeyCheck implements HandlerInterceptor {
         if (given.isEmpty() && isRequired) {
             throw new ProblemException(
                     RequestProblem.IDEMPOTENCY_KEY_MISSING,
-                    "the header " + IDEMPOTENCY_KEY + " must identify the operation, and be the same in every retry");
+                    "the header " + IDEMPOTENCY_KEY
+                            + " is required; use a unique key for each operation, and the same key for every retry");
         }
         if (given.size() > 1 || !given.stream().allMatch(OperationKey::isValid)) {
             throw new ProblemException(

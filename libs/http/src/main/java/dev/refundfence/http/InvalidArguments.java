@@ -12,7 +12,9 @@ import org.springframework.validation.FieldError;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 
-/** Puts the errors of Spring's binding and of Bean Validation into words that name the field and the fix: "limit must be from 1 to 500". */
+/**
+ * Converts Spring's binding errors and Bean Validation errors to messages that give the field and the fix: "limit must be from 1 to 500".
+ */
 final class InvalidArguments {
 
     private InvalidArguments() {}
@@ -42,7 +44,7 @@ final class InvalidArguments {
 
     private static String rule(@Nullable Class<?> type) {
         if (type == int.class || type == Integer.class || type == long.class || type == Long.class) {
-            return "must be a whole number, and in range";
+            return "must be a whole number within the allowed range";
         }
         if (type == boolean.class || type == Boolean.class) {
             return "must be true or false";
@@ -52,6 +54,6 @@ final class InvalidArguments {
                     .map(constant -> constant instanceof LowerCaseEnum named ? named.word() : constant.toString())
                     .collect(Collectors.joining(", ", "must be one of ", ""));
         }
-        return "is malformed; the OpenAPI document has its form";
+        return "is malformed; see the OpenAPI document for the format";
     }
 }

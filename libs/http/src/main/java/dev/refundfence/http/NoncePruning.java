@@ -27,7 +27,7 @@ public final class NoncePruning {
         try {
             nonces.prune(retention);
         } catch (DatabaseFailedException | CommitUnknownException outage) {
-            LOG.warn("old nonces were not deleted; the next run retries: {}", outage.getMessage());
+            LOG.warn("could not delete expired nonces, will retry: {}", outage.getMessage());
         }
     }
 }

@@ -5,7 +5,8 @@ import java.net.URI;
 import org.springframework.http.ProblemDetail;
 
 /**
- * A stable error code of the HTTP API, sent as the field {@code code} of a {@link ProblemDetail} (RFC 9457). {@link RequestProblem} has the common ones; each service
+ * A stable error code of the HTTP API, sent as the field {@code code} of a {@link ProblemDetail} (RFC 9457). {@link RequestProblem} has
+ * the common ones; each service
  * adds its own enum.
  */
 public interface ProblemCode extends LowerCaseEnum {

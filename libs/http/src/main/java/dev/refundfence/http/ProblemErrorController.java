@@ -38,12 +38,13 @@ public class ProblemErrorController implements ErrorController {
 
     static ProblemDetail problemForStatus(int status) {
         return switch (status) {
-            case 404 -> RequestProblem.NOT_FOUND.toProblem("nothing is served here");
-            case 405 -> RequestProblem.METHOD_NOT_ALLOWED.toProblem("this path does not take this method");
+            case 404 -> RequestProblem.NOT_FOUND.toProblem("no such endpoint");
+            case 405 -> RequestProblem.METHOD_NOT_ALLOWED.toProblem("this path does not support this HTTP method");
             default ->
                 status < 500
                         ? RequestProblem.REQUEST_INVALID.toProblem("the request is not well-formed HTTP")
-                        : RequestProblem.INTERNAL_ERROR.toProblem("this service failed; its log says where");
+                        : RequestProblem.INTERNAL_ERROR.toProblem(
+                                "an unexpected error occurred; the service's log has the details");
         };
     }
 

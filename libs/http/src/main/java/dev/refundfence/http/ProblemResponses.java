@@ -45,14 +45,14 @@ public abstract class ProblemResponses {
     })
     void unknownPath(HttpServletRequest request, HttpServletResponse response) throws IOException {
         ProblemWriter.write(
-                response, RequestProblem.NOT_FOUND.toProblem("nothing is served at " + request.getRequestURI()));
+                response, RequestProblem.NOT_FOUND.toProblem("no such endpoint: " + request.getRequestURI()));
     }
 
     @ExceptionHandler
     void wrongMethod(HttpRequestMethodNotSupportedException wrong, HttpServletResponse response) throws IOException {
         var problem = new ProblemException(
                 RequestProblem.METHOD_NOT_ALLOWED,
-                "this path does not take " + wrong.getMethod() + "; the header Allow names what it takes");
+                "this path does not support " + wrong.getMethod() + "; the Allow header lists the supported methods");
         problem.getHeaders().addAll(wrong.getHeaders());
         ProblemWriter.write(response, problem);
     }
@@ -68,7 +68,7 @@ public abstract class ProblemResponses {
         ProblemWriter.write(
                 response,
                 unread.getCause() instanceof IOException
-                        ? RequestReader.brokenOff()
+                        ? RequestReader.incompleteBody()
                         : StrictJson.invalid(StrictJson.ONE_OBJECT));
     }
 
@@ -105,15 +105,15 @@ public abstract class ProblemResponses {
         ProblemWriter.write(
                 response,
                 RequestProblem.DATABASE_ERROR.toProblem(
-                        "the database rejected a statement of this service, and repeating the request will not help until an"
-                                + " administrator has fixed the cause, which is in the service's log; after that, send the"
-                                + " same request again, not a new one"));
+                        "the database rejected a SQL statement. An administrator must fix the cause, which is in the service's"
+                                + " log. After that, retry the same request; do not make a new one"));
     }
 
     @ExceptionHandler
     void unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
         if (response.isCommitted()) {
-            // The response has begun. Rethrowing cuts the connection, so that half a download does not look complete.
+            // The response has already started. Rethrowing cuts the connection, so that half a download does not look
+            // complete.
             throw failure;
         }
         if (failure instanceof ErrorResponse rejection
@@ -125,8 +125,8 @@ public abstract class ProblemResponses {
         ProblemWriter.write(
                 response,
                 RequestProblem.INTERNAL_ERROR.toProblem(
-                        "this service failed; its log says where. Send the same request with the"
-                                + " same Idempotency-Key again to learn what became of it"));
+                        "an unexpected error occurred; the service's log has the details. Retry the request with the same"
+                                + " Idempotency-Key to get its result"));
     }
 
     /** Gives a code to one of Spring's own rejections, such as a missing header or a {@code ResponseStatusException}. */

@@ -2,8 +2,9 @@ package dev.refundfence.http;
 
 /**
  * The nonce of a request with a valid signature, not yet recorded as used. A controller that takes it as the request attribute
- * {@link #ATTRIBUTE} must record it: either in the controller's own transaction, to save a commit, and then call {@link #markRecorded}, or by calling {@link #recordOrReject}
- * before it writes or answers. For every other controller, {@link SignedRequestFilter} records it. Not thread-safe.
+ * {@link #ATTRIBUTE} must record it: either in the controller's own transaction, to save a commit, and then call {@link #markRecorded}, or
+ * by calling {@link #recordOrReject}
+ * before it writes or responds. For every other controller, {@link SignedRequestFilter} records it. Not thread-safe.
  */
 public final class RequestNonce {
 
@@ -45,7 +46,7 @@ public final class RequestNonce {
         }
     }
 
-    /** Notes that the controller's own transaction has recorded the nonce, so that a later rejection is not taken for a replay. */
+    /** Notes that the controller's own transaction has recorded the nonce, so that a later rejection is not mistaken for a replay. */
     public void markRecorded() {
         wasChecked = true;
     }

@@ -23,7 +23,7 @@ public final class RequestReader {
         try {
             return readBytes(request.getInputStream(), request.getContentLengthLong(), maxBytes);
         } catch (IOException broken) {
-            throw brokenOff();
+            throw incompleteBody();
         }
     }
 
@@ -39,9 +39,9 @@ public final class RequestReader {
         return body;
     }
 
-    static ProblemException brokenOff() {
+    static ProblemException incompleteBody() {
         return new ProblemException(
-                RequestProblem.REQUEST_INVALID, "the body broke off before its end; send the request again");
+                RequestProblem.REQUEST_INVALID, "the request body is incomplete; retry the request");
     }
 
     static void requireJson(@Nullable String contentType) {
@@ -56,13 +56,14 @@ public final class RequestReader {
 
     private static ProblemException tooLarge(int maxBytes) {
         return new ProblemException(
-                RequestProblem.BODY_TOO_LARGE, "a body has at most " + maxBytes + " bytes; this one has more");
+                RequestProblem.BODY_TOO_LARGE, "the request body must have at most " + maxBytes + " bytes");
     }
 
     public static void requireCsv(HttpServletRequest request) {
         if (!isCsv(request.getContentType())) {
             throw new ProblemException(
-                    RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send the file itself, with Content-Type: text/csv");
+                    RequestProblem.MEDIA_TYPE_UNSUPPORTED,
+                    "send the file as the request body, with Content-Type: text/csv");
         }
     }
 
@@ -70,7 +71,7 @@ public final class RequestReader {
         if (!isCsv(request.getContentType()) && !EXCEL.equalsIgnoreCase(request.getContentType())) {
             throw new ProblemException(
                     RequestProblem.MEDIA_TYPE_UNSUPPORTED,
-                    "send the file itself, with Content-Type: text/csv or " + EXCEL);
+                    "send the file as the request body, with Content-Type: text/csv or " + EXCEL);
         }
     }
 

@@ -14,7 +14,7 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.NoHandlerFoundException;
 
 /**
- * Authenticates a caller by its signature or bearer key. The request that goes on has the caller as its {@code Principal}, and as its body
+ * Authenticates a caller by its signature or bearer key. The request that is passed on has the caller as its {@code Principal}, and as its body
  * exactly the bytes that were verified. Only a {@link CsvBody} is left unread, for the controller to stream.
  *
  * <p>The order of checks is visible to callers: path and method, size, media type, signature, the caller's limits, replay. Spring MVC then
@@ -29,7 +29,10 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
     private final HandlerLookup handlers;
     private final HandlerExceptionResolver errors;
 
-    /** {@code errors}: Spring MVC's bean {@code handlerExceptionResolver}, so that a rejection is answered as a controller's is. */
+    /**
+     * {@code errors}: Spring MVC's bean {@code handlerExceptionResolver}, so that a rejection gets the same response as a rejection by a
+     * controller.
+     */
     public SignedRequestFilter(
             RequestAuthenticator authenticator, HandlerLookup handlers, HandlerExceptionResolver errors) {
         this.authenticator = authenticator;
@@ -53,7 +56,8 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
     }
 
     private HttpServletRequest authenticate(HttpServletRequest request) throws ServletException, IOException {
-        // From now on Tomcat parses no form body, whose fields would pass for signed parameters.
+        // Opening the stream keeps Tomcat from parsing a form body, whose fields would look like signed query
+        // parameters.
         request.getInputStream();
         HandlerMethod handler = handlers.find(request);
         if (handler == null) {

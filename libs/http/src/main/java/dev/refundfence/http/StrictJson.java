@@ -32,7 +32,7 @@ import tools.jackson.databind.type.LogicalType;
  */
 public final class StrictJson {
 
-    static final String ONE_OBJECT = "the body must be one JSON object with every field of this call";
+    static final String ONE_OBJECT = "the body must be a JSON object with all required fields";
 
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -89,8 +89,8 @@ public final class StrictJson {
             }
             String field = snakeCase(component.getName());
             if (JSON.readTree(text).path(field).isNull()) {
-                throw invalid("the field " + field + " must not be null: give " + expectedForm(component.getType())
-                        + ", or leave the field out");
+                throw invalid("the field " + field + " must not be null: provide " + expectedForm(component.getType())
+                        + ", or omit the field");
             }
         }
     }
@@ -129,7 +129,7 @@ public final class StrictJson {
     private static String describe(JacksonException error) {
         return switch (error) {
             case UnrecognizedPropertyException unknown ->
-                "the field " + fieldPath(unknown) + " is not known; known are "
+                "the field " + fieldPath(unknown) + " is not known; the valid fields are "
                         + unknown.getKnownPropertyIds().stream()
                                 .map(String::valueOf)
                                 .sorted()
@@ -139,11 +139,12 @@ public final class StrictJson {
                 "the field " + fieldPath(wrong) + " is missing or must be " + expectedForm(wrong.getTargetType());
             case MismatchedInputException wrong
             when wrong.getOriginalMessage().startsWith("Trailing") ->
-                "the body must be one JSON object and nothing after it";
+                "the body must be a single JSON object with nothing after it";
             case MismatchedInputException wrong -> ONE_OBJECT;
-            case InputCoercionException tooLong -> "a number is out of range: an integer has 64 bits at most";
+            case InputCoercionException tooLong -> "a number is out of range: integers must fit in 64 bits";
             case StreamReadException broken
-            when broken.getOriginalMessage().startsWith("Duplicate") -> firstLine(broken) + "; give each field once";
+            when broken.getOriginalMessage().startsWith("Duplicate") ->
+                firstLine(broken) + "; include each field only once";
             default -> "the body is not well-formed JSON: " + firstLine(error);
         };
     }
@@ -156,9 +157,9 @@ public final class StrictJson {
 
     private static String expectedForm(Class<?> type) {
         if (type == long.class || type == int.class || type == Long.class || type == Integer.class) {
-            return "a whole number without quotes, fraction or exponent, and in range";
+            return "a whole number within the allowed range, without quotes, decimals or an exponent";
         }
-        return type == String.class ? "a text in quotes" : "of another kind, see the documentation";
+        return type == String.class ? "a string" : "of the type given in the API reference";
     }
 
     private static String firstLine(JacksonException error) {

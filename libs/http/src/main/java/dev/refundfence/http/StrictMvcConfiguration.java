@@ -76,10 +76,10 @@ public class StrictMvcConfiguration implements WebMvcConfigurer {
 
         @InitBinder
         void restrict(WebDataBinder binder, HttpServletRequest request) throws ServletRequestBindingException {
-            // Spring would take a name such as amount[x] for a property path, and fail.
+            // Spring would treat a name such as amount[x] as a property path, and fail.
             if (binder.getTargetType() != null
                     && request.getParameterMap().keySet().stream().anyMatch(name -> name.contains("["))) {
-                throw new ServletRequestBindingException("a parameter's name has a bracket");
+                throw new ServletRequestBindingException("parameter names must not contain brackets");
             }
             // Spring would read "1 2" as 12, and "0x10" as 16.
             binder.addCustomFormatter(new Decimal<>(Long::valueOf), Long.class, long.class);

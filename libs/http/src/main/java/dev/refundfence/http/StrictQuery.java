@@ -14,8 +14,8 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 
 /**
- * Rejects a query parameter that is repeated, that the controller's method does not declare, or that is empty and no text: ignoring a
- * misspelt filter would list the wrong rows. A method declares parameters by {@link RequestParam}, or as the components of a record marked
+ * Rejects a query parameter that is repeated, that the controller's method does not declare, or that is empty and not a string. Ignoring a
+ * misspelled filter would list the wrong rows. A method declares parameters by {@link RequestParam}, or as the components of a record marked
  * {@link ParameterObject}. Thread-safe.
  */
 public final class StrictQuery implements HandlerInterceptor {
@@ -32,15 +32,15 @@ public final class StrictQuery implements HandlerInterceptor {
                         name,
                         "is not known; "
                                 + (known.isEmpty()
-                                        ? "this call takes none"
-                                        : "known are " + String.join(", ", known.keySet())));
+                                        ? "this endpoint has no query parameters"
+                                        : "the valid parameters are " + String.join(", ", known.keySet())));
             }
             if (values.length > 1) {
-                throw invalid(name, "is repeated; give it once");
+                throw invalid(name, "is repeated; include it only once");
             }
             // Spring would read an empty number as one that is left out.
             if (known.get(name) != String.class && values[0].isBlank()) {
-                throw invalid(name, "is empty; give it a value, or leave it out");
+                throw invalid(name, "is empty; provide a value, or omit it");
             }
         });
         return true;

@@ -22,17 +22,17 @@ public final class DatabaseWait {
     private DatabaseWait() {}
 
     /**
-     * Runs a step of the start, and repeats it for up to two minutes while the database does not answer. Logs each failure.
+     * Runs a startup step, and retries it for up to two minutes while the database does not respond. Logs each failure.
      *
      * @param step must be safe to repeat, and must not return null
-     * @throws RuntimeException the step's own: at once for a rejection such as a wrong password, otherwise when the time is up or the
+     * @throws RuntimeException from the step: immediately for a permanent error such as a wrong password, otherwise when the time is up or the
      *     thread is interrupted
      */
     public static <T> T retry(Supplier<T> step) {
         return retry(LIMIT, step);
     }
 
-    /** Like {@link #retry(Supplier)}, but a failure after {@code limit} is the last. */
+    /** Like {@link #retry(Supplier)}, but stops retrying after {@code limit}. */
     public static <T> T retry(Duration limit, Supplier<T> step) {
         long deadline = System.nanoTime() + limit.toNanos();
         for (long pause = FIRST_PAUSE.toMillis(); ; pause = Math.min(2 * pause, LONGEST_PAUSE.toMillis())) {
@@ -41,7 +41,7 @@ public final class DatabaseWait {
             } catch (RuntimeException failure) {
                 Throwable cause = rootCause(failure);
                 Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                if (!isNoAnswer(cause) || !left.isPositive()) {
+                if (!isUnreachable(cause) || !left.isPositive()) {
                     throw failure;
                 }
                 LOG.warn("waiting up to {} s more for the database: {}", left.toSeconds(), cause.getMessage());
@@ -55,9 +55,10 @@ public final class DatabaseWait {
         }
     }
 
-    // Not by SQLSTATE 08, which the driver also gives to failures that no wait mends, such as an untrusted certificate.
-    // Not for an unknown host either: that is a typing error, and its message may quote the URL's password.
-    private static boolean isNoAnswer(Throwable cause) {
+    // Does not use SQLSTATE 08, because the driver also reports it for permanent failures such as an untrusted
+    // certificate.
+    // An unknown host is not retried either: it is usually a typo, and its message may include the URL's password.
+    private static boolean isUnreachable(Throwable cause) {
         return cause instanceof SocketException
                 || cause instanceof SocketTimeoutException
                 || cause instanceof EOFException

@@ -23,7 +23,7 @@ public final class SeenNonces {
 
     /**
      * Records the nonce; false if this caller already used it on this path. It stays used even if the request then fails, because a
-     * caller signs each retry anew. If this throws, the request must not be executed.
+     * caller signs each retry with a new nonce. If this throws, the request must not be executed.
      *
      * @throws DatabaseFailedException if the nonce was not recorded
      * @throws CommitUnknownException if it may have been recorded

@@ -64,8 +64,8 @@ public abstract class TransactionRunner {
     protected abstract Connection connect() throws SQLException;
 
     /**
-     * Gives back a connection on which the server broke a statement off. A pool that keeps statements prepared on the server must not lend
-     * it again: after a lock timeout, MySQL can answer the next run of such a statement from the values of the failed run.
+     * Releases a connection on which the server aborted a statement. A pool that caches server-side prepared statements must not reuse the
+     * connection: after a lock timeout, MySQL can execute such a statement again with the values of the failed execution.
      */
     protected void releaseAfterServerError(Connection connection) throws SQLException {
         connection.close();
@@ -94,7 +94,10 @@ public abstract class TransactionRunner {
                 if (tries >= maxTries(errorCode(e))) {
                     throw translateException(e);
                 }
-                LOG.info("transaction rolled back by the server (error {}), try {}", errorCode(e), tries);
+                LOG.info(
+                        "transaction rolled back by the server (error {}) on attempt {}, retrying",
+                        errorCode(e),
+                        tries);
             } catch (SQLException e) {
                 throw translateException(e);
             } finally {

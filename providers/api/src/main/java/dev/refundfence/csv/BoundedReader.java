@@ -17,7 +17,7 @@ public final class BoundedReader extends FilterReader {
         super(reader);
     }
 
-    /** Call this after each line, so that the limit applies to the next line anew. */
+    /** Resets the limit. Call this after each line. */
     public void lineEnded() {
         lineLength = 0;
     }
@@ -46,7 +46,7 @@ public final class BoundedReader extends FilterReader {
     private void addToLineLength(int characters) throws IOException {
         lineLength += characters;
         if (lineLength > MAX_LINE_LENGTH) {
-            throw new IOException("a line does not end: is a quote missing?");
+            throw new IOException("a line is too long; check for a missing closing quote");
         }
     }
 }

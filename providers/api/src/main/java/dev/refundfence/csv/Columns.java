@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** The required and optional columns of a CSV file, in any order. */
 public record Columns(List<String> required, List<String> optional) {
 
-    /** Names the missing, unknown and repeated columns; empty if the header is valid. */
+    /** Returns an error for each kind of problem: missing, unknown or repeated columns. Empty if the header is valid. */
     public List<String> validate(List<String> header) {
         return Stream.of(
                         error("missing", required.stream().filter(name -> !header.contains(name))),

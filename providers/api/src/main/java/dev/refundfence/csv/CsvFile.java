@@ -70,12 +70,12 @@ public final class CsvFile implements Closeable {
         return names.stream().map(CsvFile::withSingleBlanks).toList();
     }
 
-    /** Lets a column without a name have values, which {@link CsvRow#cell} reads. */
+    /** Allows values in columns that have no header. Read those values with {@link CsvRow#cell}. */
     public void allowUnnamedColumns() {
         allowsUnnamedColumns = true;
     }
 
-    /** The cells of the first row in their own case, with single blanks. They may be empty or repeated. */
+    /** Returns the header's cells in their original case, with repeated spaces collapsed. Cells may be empty or repeated. */
     public List<String> headerAsWritten() {
         return headerAsWritten;
     }
@@ -85,7 +85,7 @@ public final class CsvFile implements Closeable {
         allowsUndecodable = true;
     }
 
-    /** Takes this row as the header of the following rows, for a file whose header is not its first row. */
+    /** Uses this row as the header for the rows after it. Use it for files whose header is not the first row. */
     public void useAsHeader(CsvRow row) {
         header = normalizeNames(row.cells());
     }
@@ -100,7 +100,10 @@ public final class CsvFile implements Closeable {
         return name.replaceAll("\\h+", " ").strip();
     }
 
-    /** The column names in lower case, with single blanks. Unnamed columns, which spreadsheets add, are omitted and must be empty. */
+    /**
+     * Returns the column names in lower case, with repeated spaces collapsed. Spreadsheets sometimes add unnamed columns. Those are
+     * omitted, and their cells must be empty.
+     */
     public List<String> header() {
         return header.stream().filter(name -> !name.isEmpty()).toList();
     }
@@ -126,8 +129,8 @@ public final class CsvFile implements Closeable {
     }
 
     /**
-     * Whether the file ends in this row without a line break or a closing quote, and so may be cut off. Call it after {@link #next} has
-     * returned null, with the last row.
+     * Whether the file may be truncated, because this row ends without a line break or a closing quote. Call it with the last row, after
+     * {@link #next} has returned null.
      */
     public boolean isUnfinished(CsvRow last) {
         return parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
@@ -150,17 +153,17 @@ public final class CsvFile implements Closeable {
 
     private @Nullable String rowError(List<String> cells) {
         if (cells.stream().anyMatch(this::swallowsRow)) {
-            return "a field in quotes goes on over the end of the line, and what follows looks like a line of its own:"
-                    + " close the quotes, or take the line break out";
+            return "a quoted field continues onto the next line, which looks like a separate row;"
+                    + " add the closing quote, or remove the line break";
         }
         if (!allowsUndecodable && cells.stream().anyMatch(TextFiles::isUndecodable)) {
             return TextFiles.WRONG_ENCODING;
         }
         if (cells.size() != header.size()) {
-            return "it has " + cells.size() + " columns and the header has " + header.size()
+            return "the line has " + cells.size() + " columns, but the header has " + header.size()
                     + (cells.size() < header.size()
-                            ? "; if it is the last line, the file is cut off"
-                            : "; a field that contains the delimiter needs quotes around it");
+                            ? "; if this is the last line, the file is truncated"
+                            : "; put quotes around any field that contains the delimiter");
         }
         for (int i = 0; i < cells.size(); i++) {
             if (!allowsUnnamedColumns

@@ -41,7 +41,7 @@ public final class CsvWriter {
         row((Object[]) header);
     }
 
-    /** Writes a row. Null is an empty cell. An apostrophe is put before text that could be taken for a formula. */
+    /** Writes a row. Null becomes an empty cell. Text that a spreadsheet could run as a formula is prefixed with an apostrophe. */
     public void row(@Nullable Object... cells) {
         try {
             format.printRecord(

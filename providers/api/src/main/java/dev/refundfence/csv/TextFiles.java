@@ -15,7 +15,7 @@ public final class TextFiles {
 
     /** The error message for a text that {@link #isUndecodable}. */
     public static final String WRONG_ENCODING =
-            "it is not UTF-8 text; save the file in that encoding (in Excel: CSV UTF-8)";
+            "the text is not valid UTF-8; save the file as UTF-8 (in Excel: CSV UTF-8)";
 
     private static final int PREVIEW_LENGTH = 4096;
 

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund is pending because the provider has asked the customer for bank details. An adapter passes it on as the reason of
- * {@link ProviderOutcome.Pending}, and only this type writes and reads that text.
+ * Indicates that a refund is pending because the provider is waiting for the customer's bank details. An adapter reports this by using
+ * {@link #reason} as the reason of a {@link ProviderOutcome.Pending}.
  *
  * @param until when the provider stops waiting, not after the year 9999; null if it does not say
  */
@@ -24,7 +24,7 @@ public record BankDetailsWait(@Nullable Instant until) {
         return until == null ? REASON_PREFIX : REASON_PREFIX + UNTIL + until.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Reads what {@link #reason} wrote; null for any other reason. */
+    /** Parses a text created by {@link #reason}. Returns null for any other text. */
     public static @Nullable BankDetailsWait parse(String reason) {
         Matcher written = REASON_PATTERN.matcher(reason);
         if (!written.matches()) {

@@ -1,11 +1,11 @@
 package dev.refundfence.provider;
 
-/** Whether a payment's money has arrived. An adapter never guesses {@link #AWAITED} or {@link #ENDED} for a status that it does not know. */
+/** Whether the payment has been captured. An adapter must not map an unrecognized status to {@link #AWAITED} or {@link #ENDED}. */
 public enum Capture {
-    /** The money is on its way: the payment is authorised, its capture is queued, or a bank debit is still settling. */
+    /** The payment is not captured yet: it is authorized, its capture is queued, or a bank debit is still settling. */
     AWAITED,
-    /** The payment is captured, even if all of it is refunded by now. */
+    /** The payment was captured. It may have been refunded since. */
     DONE,
-    /** The payment is unpaid, voided or has failed. No money is on its way. */
+    /** The payment is unpaid, was voided or failed. No capture is expected. */
     ENDED
 }

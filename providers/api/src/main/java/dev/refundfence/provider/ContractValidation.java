@@ -31,13 +31,13 @@ final class ContractValidation {
 
     static void requireZeroWithoutKey(String field, Duration value) {
         if (!value.isZero()) {
-            throw invalid(field, "must be zero where no key is taken", value);
+            throw invalid(field, "must be zero if the provider accepts no idempotency key", value);
         }
     }
 
     static void requireNoDuplicates(String field, List<?> value) {
         if (Set.copyOf(value).size() < value.size()) {
-            throw invalid(field, "must name each way once", value);
+            throw invalid(field, "must not list a lookup method twice", value);
         }
     }
 
@@ -62,7 +62,7 @@ final class ContractValidation {
 
     static void requireValidExponent(String currency, int decimals) {
         if (!Money.isCurrency(currency)) {
-            throw invalid("exponents", "must be named by upper-case ISO 4217 codes", currency);
+            throw invalid("exponents", "must use uppercase ISO 4217 codes as keys", currency);
         }
         if (decimals < 0 || decimals > MAX_DECIMALS) {
             throw invalid("exponents." + currency, "must be from 0 to " + MAX_DECIMALS, decimals);

@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One report of a chargeback by a provider.
+ * A dispute (chargeback) as the provider reported it at one point in time.
  *
  * @param id the provider's id of the dispute, at most 255 characters
- * @param providerPaymentIds every id under which the disputed payment may be registered, each at most 255 characters.
- *     If it is empty, the payment is taken from other reports of the same dispute
- * @param amount what is disputed, above zero; null if unknown, which counts as the whole payment
- * @param reportedAt the time of the webhook's event, by the provider's clock; null if unknown, and for a dispute that
- *     was found by reading the payment
+ * @param providerPaymentIds every id under which the disputed payment may be registered, each at most 255 characters. If it is empty, the
+ *     payment is taken from other reports of the same dispute
+ * @param amount the disputed amount, greater than zero; null if unknown, in which case the whole payment counts as disputed
+ * @param reportedAt the time of the webhook's event, by the provider's clock; null if unknown, and for a dispute that was found by reading
+ *     the payment
  */
 public record Dispute(
         String id,
@@ -27,7 +27,7 @@ public record Dispute(
         providerPaymentIds = List.copyOf(providerPaymentIds);
     }
 
-    /** How the dispute stands. */
+    /** The status of the dispute. */
     public enum Status implements LowerCaseEnum {
         /** Not decided yet. */
         OPEN,
@@ -37,8 +37,8 @@ public record Dispute(
         LOST;
 
         /**
-         * Translates this to the status of a payout to the customer: a dispute that the merchant has won paid nothing, like a failed
-         * refund.
+         * Converts this status to the equivalent refund status. For example, a won dispute pays the customer nothing, so it maps to a
+         * failed refund.
          */
         public ReportedRefund.Status toOutflowStatus() {
             return switch (this) {

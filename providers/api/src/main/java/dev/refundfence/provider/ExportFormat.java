@@ -5,9 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the files that a provider's dashboard exports, so that a merchant can upload one as a batch of refunds. Every method is
- * optional. By default the uploader says which column is which, and only common statuses such as Failed and Refunded are understood.
- * All text comes from the file and is untrusted.
+ * Describes the files that a provider's dashboard exports, so that a merchant can upload one as a batch of refunds.
+ *
+ * <p>Every method is optional. By default, the uploader maps the columns by hand, and only common statuses such as Failed and Refunded are
+ * recognized. All text passed to these methods comes from the file and is untrusted.
  */
 public interface ExportFormat {
 
@@ -38,8 +39,9 @@ public interface ExportFormat {
     }
 
     /**
-     * Says why a row of a recognized file is not a received payment, such as {@code Type: General Withdrawal}. The row is then left out,
-     * whatever its status. Return null if in doubt, because nobody is told about a customer who is left out.
+     * Returns the reason why a row is not a received payment, such as {@code Type: General Withdrawal}, or null if it may be one. A row
+     * with a reason is skipped, whatever its status. When unsure, return null: skipping a real payment leaves its customer unrefunded
+     * without any alert.
      */
     default @Nullable String whyNotAPayment(CsvRow row) {
         return null;
@@ -50,16 +52,17 @@ public interface ExportFormat {
         return false;
     }
 
-    /** For a row of a recognized file that lists a refund or a chargeback under an id of its own: the payment's id. Otherwise null. */
+    /** If the row is a refund or a chargeback with its own ID, returns the ID of the original payment. Otherwise returns null. */
     default @Nullable String refundedPaymentId(CsvRow row) {
         return null;
     }
 
     /**
-     * The columns of a recognized file, in lower case. If a name is empty or the file lacks it, a column with a common name is used.
+     * The column names of a recognized file, in lower case. If a name is empty or missing from the file, a column with a commonly used name
+     * is used instead.
      *
      * @param amount what the customer paid, in major units
-     * @param orderNumber the merchant's reference. It is stored by default, so it must not be a column that names the customer
+     * @param orderNumber the merchant's reference. This column is stored by default, so it must not contain the customer's name
      * @param hasRowPerStep whether a payment gets another row when its status changes. Its rows then become one line of the batch
      */
     record Layout(
@@ -70,15 +73,18 @@ public interface ExportFormat {
             String orderNumber,
             boolean hasRowPerStep) {}
 
-    /** What a row's status means. If a payment has a row for each step, its amount is read from the status that comes last here. */
+    /**
+     * The meaning of a row's status. If a payment has several rows, its amount is taken from the row whose status is declared last in this
+     * enum.
+     */
     enum Status {
         /** A fee or a payout, for example. */
         NOT_A_PAYMENT,
         /** The payment failed, expired or was cancelled. */
         NEVER_PAID,
-        /** Money has gone back to the customer, as a refund or a chargeback. */
+        /** The payment was refunded or charged back. */
         REFUNDED,
-        /** Some money may have gone back, but the customer may still be owed: a partial refund, or a refund that failed. */
+        /** The customer may still be owed money: the payment was partly refunded, or its refund failed. */
         PARTLY_REFUNDED,
         /** Nothing is known about the status, so the row is treated as a payment. */
         UNKNOWN,

@@ -36,7 +36,7 @@ public final class Hmac {
             mac.init(new SecretKeySpec(key, ALGORITHM));
             return mac.doFinal(signed);
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, impossible);
+            throw new IllegalStateException("this JDK does not support " + ALGORITHM, impossible);
         }
     }
 }

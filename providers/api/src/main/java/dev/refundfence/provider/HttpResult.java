@@ -10,7 +10,7 @@ public sealed interface HttpResult {
     /**
      * A complete response arrived in time.
      *
-     * @param headers by name in lower case; of a repeated header, the first
+     * @param headers keyed by lowercase name; for a repeated header, the first value
      * @param body read as UTF-8; its size is bounded by {@link SingleAttemptHttpClient}
      */
     record Replied(int status, Map<String, String> headers, String body) implements HttpResult {
@@ -19,7 +19,10 @@ public sealed interface HttpResult {
             headers = Map.copyOf(headers);
         }
 
-        /** The header {@code Retry-After}; null if it is missing, implausibly long, or a date, which would depend on two clocks. */
+        /**
+         * Returns the {@code Retry-After} header. Returns null if the header is missing, implausibly long, or a date. Dates are ignored
+         * because the two clocks may differ.
+         */
         public @Nullable Duration retryAfter() {
             String seconds = headers.getOrDefault("retry-after", "").strip();
             return seconds.matches("[0-9]{1,9}") ? Duration.ofSeconds(Long.parseLong(seconds)) : null;

@@ -18,10 +18,10 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A JSON object: a provider's untrusted response from {@link #parse}, or a request that is built from {@link #EMPTY}.
+ * An immutable JSON object: either a provider's untrusted response from {@link #parse}, or a request built from {@link #EMPTY}.
  *
- * <p>A field that is missing or has another type reads as empty or null, and nothing throws. A text
- * with a repeated field or with more after its end has no fields at all, because two parsers could disagree about it. Immutable.
+ * <p>Accessors never throw. A field that is missing or has an unexpected type is returned as empty or null. JSON with a duplicate field or
+ * trailing content is treated as having no fields, because different parsers could read it differently.
  */
 public final class Json {
 
@@ -58,12 +58,12 @@ public final class Json {
         return MAPPER.getNodeFactory().stringNode(text).toString();
     }
 
-    /** The object at that path; one without fields if there is none. */
+    /** Returns the object at the path, or an empty object if there is none. */
     public Json object(String... path) {
         return new Json(nodeAt(path));
     }
 
-    /** Whether there is a value other than null at that path; without a path, whether this is an object at all. */
+    /** Whether the path has a non-null value. With an empty path, whether this is a JSON object. */
     public boolean has(String... path) {
         return !nodeAt(path).isMissingNode() && !nodeAt(path).isNull();
     }
@@ -118,8 +118,8 @@ public final class Json {
     }
 
     /**
-     * This object as an amount in major units, such as {@code {"value": "10.00", "currency": "EUR"}}. Null if it is negative, has a
-     * fraction of a minor unit, or is in no known currency.
+     * Parses an amount in major units, such as {@code {"value": "10.00", "currency": "EUR"}}. Returns null if the amount is negative, has
+     * too many decimals, or has an unknown currency.
      */
     public @Nullable Money money(String valueField, String currencyField) {
         return parseMoney(string(valueField), string(currencyField));
@@ -176,23 +176,23 @@ public final class Json {
         return copy;
     }
 
-    /** A copy with these fields, such as a refund's provider fields; unchanged if this is no object. */
+    /** Returns a copy with these fields added. Has no effect unless this is a JSON object. */
     public Json withAll(Map<String, Object> fields) {
         ObjectNode added = MAPPER.valueToTree(fields);
         return node instanceof ObjectNode object ? new Json(object.deepCopy().setAll(added)) : this;
     }
 
-    /** A copy with this string field; unchanged if this is no object. */
+    /** Returns a copy with a string field added. Has no effect unless this is a JSON object. */
     public Json with(String name, String text) {
         return node instanceof ObjectNode object ? new Json(object.deepCopy().put(name, text)) : this;
     }
 
-    /** A copy with this number field; unchanged if this is no object. */
+    /** Returns a copy with a number field added. Has no effect unless this is a JSON object. */
     public Json with(String name, long number) {
         return node instanceof ObjectNode object ? new Json(object.deepCopy().put(name, number)) : this;
     }
 
-    /** A copy with {@code child} as a field; unchanged if this is no object. */
+    /** Returns a copy with {@code child} added as a field. Has no effect unless this is a JSON object. */
     public Json with(String name, Json child) {
         return node instanceof ObjectNode object ? new Json(object.deepCopy().set(name, child.node)) : this;
     }

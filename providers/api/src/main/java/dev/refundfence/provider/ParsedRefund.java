@@ -15,16 +15,16 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as an adapter has parsed it from a response, a list or a webhook. Adapters only describe it; {@link #comparedWith} is the one place
- * where it is compared with what we sent.
+ * A refund that an adapter parsed from a response, a list or a webhook. Adapters do not need to check it against our request:
+ * {@link #comparedWith} does that.
  *
- * @param id the provider's id, of at most 255 characters; null if the provider gives refunds none
+ * @param id the provider's refund ID, at most 255 characters; null if the provider assigns no refund IDs
  * @param providerKey our idempotency key as the provider shows it; null if it shows none
  * @param providerPaymentId the id of its payment, in the form in which a payment is registered
  * @param amount in ISO 4217 minor units; null if the provider's amount is invalid or in an unknown currency
  * @param reason the provider's code for why the refund is pending or has failed, or the provider's status if we do not know that status
- * @param reviewReason why an operator must review a failed refund (see {@link Failed}); {@code insufficient_balance} for a pending one that
- *     waits for the merchant's money; else null
+ * @param reviewReason for a failed refund, why an operator must review it (see {@link Failed}). For a pending refund,
+ *     {@code insufficient_balance} if it is waiting for the merchant's funds. Otherwise null
  * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none. A value that is not 1 to 255 printable
  *     ASCII characters becomes null
  */
@@ -68,7 +68,7 @@ public record ParsedRefund(
     /** The prefix of every {@link #localId}. */
     public static final String LOCAL_ID_PREFIX = "local:";
 
-    /** The id that we record for a refund to which its provider gives none: {@code local:} and our idempotency key. */
+    /** Returns the ID to record if the provider assigns no refund IDs: {@code local:} followed by our idempotency key. */
     public static String localId(ProviderKey key) {
         return LOCAL_ID_PREFIX + key.value();
     }
@@ -111,7 +111,9 @@ public record ParsedRefund(
         return toEvent(eventId, payload, null);
     }
 
-    /** Like {@link #toEvent(String, String)}. {@code createdNoLaterThan} bounds when the refund was created, and is null if unknown. */
+    /**
+     * Like {@link #toEvent(String, String)}. {@code createdNoLaterThan} is the refund's latest possible creation time, or null if unknown.
+     */
     public ProviderEvent toEvent(String eventId, String payload, @Nullable Instant createdNoLaterThan) {
         return new ProviderEvent(
                 eventId,

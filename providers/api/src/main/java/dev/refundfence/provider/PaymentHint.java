@@ -5,25 +5,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider's statement that money has left a payment, without the id of a refund. Examples are the rejection "already refunded" and the
- * refunded total in a webhook. It makes us fetch the payment from the provider, to learn what has left.
+ * A sign from the provider that a payment was refunded or charged back, without a refund ID. Examples are an "already refunded" decline and
+ * the refunded total in a webhook. A hint makes Refund Fence fetch the payment from the provider to find the details.
  *
  * @param providerPaymentIds at most two ids of the payment; may be empty in the response to our own call
- * @param refunded the total of the payment's refunds; null if no amount is named, which counts as the whole payment. Zero reports no money,
- *     and only makes us fetch the payment
- * @param disputeId null unless the money left as a chargeback. Then we expect to find the dispute with this id, or with
- *     {@link #ANY_DISPUTE} any dispute that the merchant has not won; a refund does not account for it. At most 255 characters
+ * @param refunded the payment's refunded total. Null if the provider gives no amount, in which case the whole payment counts as refunded.
+ *     Zero deducts nothing, and only triggers the fetch
+ * @param disputeId the dispute ID if the hint is about a chargeback, at most 255 characters; otherwise null. Only that dispute can explain
+ *     the hint, and a refund cannot. With {@link #ANY_DISPUTE}, any dispute that the merchant has not won can explain it
  */
 public record PaymentHint(
         List<String> providerPaymentIds,
         @Nullable Money refunded,
         @Nullable String disputeId) {
 
-    /** The {@code disputeId} of a chargeback for which the provider names no dispute. Not empty, because it ends an outflow's
-     * reference, and MySQL ignores a trailing space. */
+    /**
+     * The {@code disputeId} to use when the provider reports a chargeback without a dispute ID. It is not the empty string, because it is
+     * stored at the end of a reference, and MySQL ignores trailing spaces.
+     */
     public static final String ANY_DISPUTE = "*";
 
-    /** For a statement about refunds only, without a chargeback. */
+    /** Creates a hint about refunds, with no chargeback. */
     public PaymentHint(List<String> providerPaymentIds, @Nullable Money refunded) {
         this(providerPaymentIds, refunded, null);
     }

@@ -5,16 +5,16 @@ import dev.refundfence.core.ProviderKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider is asked about one of its payments. The answer is a {@link PaymentRead}.
+ * A request to fetch one payment from its provider. The result is a {@link PaymentRead}.
  *
  * @param provider the provider's configured name
  * @param account the merchant account that took the payment
- * @param amount the amount of the refund or bank transfer that is about to be paid; zero, in the payment's currency, if there is none
- * @param key our idempotency key of the refund that is about to be sent; null if there is none, as before a bank transfer
- * @param knownRefundedMinor the sum, in minor units, of the payment's refunds that our records have as confirmed. If this and the
- *     provider's total are both zero, the adapter need not list the refunds. With null it must list them
+ * @param amount the amount of the refund or manual payout that is about to be made; otherwise zero, in the payment's currency
+ * @param key the idempotency key of the refund that is about to be sent; null if there is none, for example before a manual payout
+ * @param knownRefundedMinor the total of the payment's confirmed refunds in our records, in minor units. If both this total and the
+ *     provider's are zero, the adapter may skip listing the refunds. If null, the adapter must list them
  * @param seller the seller's account that holds the payment; null for the merchant's own payment
- * @param callerFields those of the refund that is about to be sent; empty if there is none
+ * @param callerFields the caller's fields for the refund that is about to be sent; empty if there is no such refund
  */
 public record PaymentQuery(
         String provider,

@@ -8,9 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider says about a payment just before we refund it, at the provider or by bank transfer. Stripe, for
- * example, takes "refund 9000" without a currency, so only reading the payment shows that a caller has registered euros
- * as dollars. {@code SendRules} decides from the answer whether the refund may be sent.
+ * The provider's view of a payment, fetched just before a refund or manual payout. {@code SendRules} uses it to decide whether the refund
+ * may be sent.
+ *
+ * <p>For example, a Stripe refund request has an amount but no currency. Only fetching the payment reveals that a caller registered a
+ * payment in euros as dollars.
  */
 public sealed interface PaymentRead {
 
@@ -18,14 +20,15 @@ public sealed interface PaymentRead {
     PaymentRead NOT_READ = new NoResponse(new NotSent(StopReason.STALLED, "the payment was not read", null));
 
     /**
-     * The provider has described the payment.
+     * The provider returned the payment.
      *
-     * @param captured what has arrived; the expected amount while the {@code capture} is awaited, and of no meaning once that has ended
-     * @param unsupportedReason a sentence for operators that says why our request might not refund this payment properly; null if it would.
-     *     Operators can have the refund sent anyway, unless the payment has a {@code split}
+     * @param captured the captured amount. While the capture is {@code AWAITED}, the expected amount. Meaningless if the capture has
+     *     {@code ENDED}
+     * @param unsupportedReason explains to operators why our request might not refund this payment correctly; null if there is no such
+     *     problem. Operators can send the refund anyway, unless the payment has a {@code split}
      * @param disputeOpen whether the payment has a dispute that is not decided
-     * @param hint the provider's refunded total if its own list of refunds adds up to less, so that we go on looking for the missing
-     *     refunds; else null
+     * @param hint the provider's refunded total, if the refunds that it lists add up to less; otherwise null. Refund Fence then keeps
+     *     looking for the missing refunds
      * @param split how a marketplace has shared the payment with a seller
      */
     record Described(
@@ -49,7 +52,7 @@ public sealed interface PaymentRead {
             this(captured, unsupported, disputeOpen, coverage, hint, split, Capture.DONE);
         }
 
-        /** For a payment of which no money has arrived, so that it has neither refunds nor disputes. */
+        /** Creates the result for an uncaptured payment, which has no refunds or disputes. */
         public static Described uncollected(Money expected, Capture capture) {
             return new Described(expected, null, false, RefundCoverage.EXPLAINED, null, Split.NONE, capture);
         }
@@ -61,10 +64,10 @@ public sealed interface PaymentRead {
     }
 
     /**
-     * The provider has not described the payment, so nothing is sent.
+     * The payment could not be fetched, so the refund is not sent.
      *
-     * @param hint any sign that money has left the payment, such as a refunded total, that the adapter saw before a request failed; else
-     *     null. We look into it even if the refund is never tried again
+     * @param hint any sign of a refund or chargeback that the adapter saw before a request failed, such as a refunded total; otherwise
+     *     null. Refund Fence follows it up even if the refund is never retried
      */
     record NoResponse(NotSent notSent, @Nullable PaymentHint hint) implements PaymentRead {
 
@@ -74,7 +77,7 @@ public sealed interface PaymentRead {
         }
     }
 
-    /** How a marketplace has shared the payment with a seller, and so what a refund could take back. */
+    /** How a marketplace split the payment with a seller. This determines what a refund can reverse. */
     enum Split {
         NONE,
         /** The payment was transferred to a seller. */
@@ -89,7 +92,10 @@ public sealed interface PaymentRead {
     enum RefundCoverage {
         /** Our records or the provider's list account for the whole total. */
         EXPLAINED,
-        /** The list adds up to less than that total or our records, is too long to read, or has an unclear entry that may have paid. */
+        /**
+         * The refunds cannot be fully accounted for. The list adds up to less than the provider's total or our records, is too long to
+         * fetch, or has an unclear entry that may have paid the customer.
+         */
         UNEXPLAINED,
         /** The list already has a refund with the idempotency key that is about to be sent. */
         CONTAINS_THIS_REFUND;

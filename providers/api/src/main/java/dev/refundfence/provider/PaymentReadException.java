@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Aborts fetching a payment from its provider, at the first request without a usable response. */
+/** Thrown when a payment cannot be fetched from its provider, at the first request that gets no usable response. */
 public final class PaymentReadException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private final transient NotSent notSent;
 
-    /** {@code notSent} says why the refund, which needs the payment's details, is not sent now. */
+    /** {@code notSent} explains why the refund that needed this payment is not sent now. */
     public PaymentReadException(NotSent notSent) {
         super(notSent.why());
         this.notSent = notSent;

@@ -13,16 +13,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #NO_GUARANTEES}.
+ * The guarantees that a provider makes. For anything that the provider does not document, use the safe values in {@link #NO_GUARANTEES}.
  *
  * <p>Immutable: each {@code with} method returns a copy with one part replaced.
  *
- * <p>Each part throws {@link IllegalArgumentException} for an impossible value, and names the field by its key under
- * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in {@code docs/reference/provider-contracts.md}.
+ * <p>Each part's constructor throws {@link IllegalArgumentException} for an invalid value. The message identifies the setting by its key
+ * under {@code refunds.providers.<name>.contract}. The built-in providers' values are in {@code docs/reference/provider-contracts.md}.
  *
  * @param key how the provider treats our idempotency key
  * @param timeLimits how often and how long a pending or unknown refund is looked up
- * @param capabilities whether we can rely on the provider's webhooks, and which amounts it takes
+ * @param capabilities whether the provider's webhooks can be trusted, and which amounts it accepts
  * @param fields what a caller may add to a refund for this provider
  */
 public record ProviderContract(
@@ -33,7 +33,7 @@ public record ProviderContract(
         Capabilities capabilities,
         RefundFields fields) {
 
-    /** For a provider that takes no further fields with a refund. */
+    /** Creates the contract of a provider that accepts no additional refund fields. */
     public ProviderContract(
             KeyPromise key,
             LookupPromise lookup,
@@ -44,9 +44,11 @@ public record ProviderContract(
     }
 
     /**
-     * The assumptions for a provider whose documentation says nothing: no idempotency key, no lookup, a request may still execute an hour
-     * after it was sent, a lookup must confirm each webhook, full refunds only. With these, a request that may have been executed is never
-     * sent again, and a refund whose outcome is still unknown after {@code unknownFor} goes to manual review.
+     * The safe defaults for a provider that guarantees nothing. They assume no idempotency key, no lookup, untrusted webhooks and full
+     * refunds only, and that a request may still be processed an hour after it was sent.
+     *
+     * <p>With these values, a request that may have been processed is never resent. If a refund's outcome is still unknown after
+     * {@code unknownFor}, the refund needs manual review.
      */
     public static final ProviderContract NO_GUARANTEES = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MIN_LENGTH, Duration.ZERO, Resend.NO_KEY),
@@ -85,18 +87,18 @@ public record ProviderContract(
 
     /** What the provider does when it receives the same idempotency key and parameters again. */
     public enum Resend {
-        /** The provider replays its stored response, rejections included. */
+        /** The provider replays its stored response, even if that was a decline. */
         REPLAYS_EVERY_RESPONSE,
-        /** The provider replays the response to an accepted request, and evaluates a rejected request again. */
+        /** The provider replays the response to an accepted request, but processes a declined request again. */
         REPLAYS_ACCEPTED,
         /** The provider executes a failed refund again. */
         EXECUTES_FAILED_AGAIN,
-        /** The provider takes our key but guarantees nothing: a resend may be a second refund. */
+        /** The provider accepts an idempotency key but guarantees nothing, so a resend may create a second refund. */
         NO_PROMISE,
-        /** The provider takes no key: every request is another refund. */
+        /** The provider accepts no idempotency key, so every request creates a new refund. */
         NO_KEY;
 
-        /** Whether we may repeat a request while the provider remembers its key, because that cannot become a second refund. */
+        /** Whether a request can be resent, without risk of a second refund, for as long as the provider remembers its key. */
         public boolean isAllowed() {
             return switch (this) {
                 case REPLAYS_EVERY_RESPONSE, REPLAYS_ACCEPTED, EXECUTES_FAILED_AGAIN -> true;
@@ -104,7 +106,7 @@ public record ProviderContract(
             };
         }
 
-        /** Whether the provider repeats a rejection for every later request with that key, even after its cause has been fixed. */
+        /** Whether the provider replays a decline for every later request with the same key, even after the cause has been fixed. */
         public boolean storesRejections() {
             return this == REPLAYS_EVERY_RESPONSE;
         }
@@ -137,7 +139,7 @@ public record ProviderContract(
      *
      * @param length the maximum length, at least {@link ProviderKey#MIN_LENGTH}
      * @param life how long the provider keeps the key; zero if undocumented
-     * @param resend what a repeated key does within that time
+     * @param resend what the provider does with a repeated key during its lifetime
      */
     public record KeyPromise(Alphabet alphabet, int length, Duration life, Resend resend) {
 
@@ -159,20 +161,20 @@ public record ProviderContract(
         }
     }
 
-    /** A way to look a refund up. */
+    /** A method of looking up a refund. */
     public enum LookupWay {
         /** By the provider's refund id, once it is known. */
         PROVIDER_ID,
-        /** By our key, which the provider keeps as its reference. */
+        /** By our idempotency key, which the provider stores as the merchant reference. */
         MERCHANT_REFERENCE,
-        /** By listing the payment's refunds, and finding our key or the known refund id among them. */
+        /** By listing the payment's refunds, and searching them for our idempotency key or the known refund ID. */
         LIST_BY_PAYMENT
     }
 
     /**
      * How a refund can be looked up.
      *
-     * @param ways the most trusted first; empty if the provider has no lookup
+     * @param ways the supported lookup methods, most reliable first; empty if the provider has none
      * @param visibilityDelay how long until a refund shows in lookups
      * @param notFoundTimes how many lookups must find nothing to confirm that a refund is absent, at least 1
      * @param notFoundSpan the minimum time between the first and the last of those lookups
@@ -194,24 +196,27 @@ public record ProviderContract(
         /** For a provider without a lookup. */
         public static final LookupPromise NONE = new LookupPromise(List.of(), Duration.ZERO, 1, Duration.ZERO, 1);
 
-        /** These ways with safe defaults: a refund may be invisible for an hour, and is absent once 3 lookups over an hour miss it. */
+        /**
+         * Creates a promise with these lookup methods and safe defaults. A new refund may take an hour to become visible, and counts as
+         * absent only after three lookups over an hour have found nothing.
+         */
         public static LookupPromise by(LookupWay... ways) {
             return new LookupPromise(List.of(ways), Duration.ofHours(1), 3, Duration.ofHours(1), 3);
         }
 
-        /** The most trusted usable way; empty if there is none. {@code idKnown}: whether we have the provider's refund id. */
+        /** Returns the most reliable usable lookup method, if any. {@code idKnown} says whether we have the provider's refund ID. */
         public Optional<LookupWay> bestWay(boolean idKnown) {
             return ways.stream()
                     .filter(way -> idKnown || way != LookupWay.PROVIDER_ID)
                     .findFirst();
         }
 
-        /** Whether we can look up a refund that lacks our key, such as one made in the provider's dashboard, by the provider's id. */
+        /** Whether we can look up a refund that we did not send, such as a dashboard refund, by the provider's refund ID. */
         public boolean findsRefundsMadeElsewhere() {
             return ways.contains(LookupWay.PROVIDER_ID) || ways.contains(LookupWay.LIST_BY_PAYMENT);
         }
 
-        /** Whether a refund can be found without the provider's refund id, which we lack after a lost response. */
+        /** Whether a refund can be found without the provider's refund ID. That ID is unknown after a lost response. */
         public boolean findsWithoutId() {
             return bestWay(false).isPresent();
         }
@@ -223,8 +228,8 @@ public record ProviderContract(
      *
      * @param maxInFlight how long after it was sent a request may still execute; one hour if undocumented
      * @param polling the delays between lookups of a pending refund; the last one repeats; not empty, none zero
-     * @param pollingWithWebhooks those delays for an account that receives webhooks, where polling is only a fallback for a lost webhook;
-     *     empty if {@code polling} applies
+     * @param pollingWithWebhooks the delays to use instead if the account receives webhooks, where polling is only a fallback for lost
+     *     webhooks; empty to use {@code polling}
      * @param pendingFor how long a pending refund is polled, from its first send
      * @param unknownFor how long an unknown outcome is polled (with {@code Backoff}, from the first send), and how long an unreachable
      *     provider is retried
@@ -288,7 +293,7 @@ public record ProviderContract(
      * HTTP timeouts and the rate limit.
      *
      * @param readTimeout the timeout for the whole response to one request
-     * @param requestsPerSecond the rate limit, in HTTP requests: those of sends, lookups and reads of payments together
+     * @param requestsPerSecond the rate limit, shared by all HTTP requests: sends, lookups and payment fetches
      */
     public record HttpLimits(Duration connectTimeout, Duration readTimeout, double requestsPerSecond) {
 
@@ -301,18 +306,19 @@ public record ProviderContract(
     }
 
     /**
-     * Whether we can rely on the provider's webhooks, which amounts it takes, and whether we must fetch a payment before refunding it.
+     * Whether the provider's webhooks can be trusted, which amounts it accepts, and whether a payment must be fetched before it is
+     * refunded.
      *
      * @param webhookIsProof whether an authentic webhook alone can decide a refund's outcome; otherwise a lookup must confirm it
      * @param partialRefunds whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
-     * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before each send, for example because the provider's
-     *     refund request names no currency
+     * @param readsPayment whether the payment must be {@linkplain PaymentRead fetched} before each send, for example because the provider's
+     *     refund request has no currency field
      */
     public record Capabilities(
             boolean webhookIsProof, boolean partialRefunds, Map<String, Integer> exponents, boolean readsPayment) {
 
-        /** For a provider whose refund request names the currency, so that the payment need not be fetched first. */
+        /** For a provider whose refund request includes the currency, so that the payment does not need to be fetched first. */
         public Capabilities(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
             this(webhookIsProof, partial, exponents, false);
         }
@@ -323,27 +329,28 @@ public record ProviderContract(
             exponents.forEach(ContractValidation::requireValidExponent);
         }
 
-        /** The error message for an amount with more decimals than the provider takes; null if it takes the amount. */
+        /** Returns an error message if the amount has more decimals than the provider accepts, or null if the amount is valid. */
         public @Nullable String amountError(Money amount) {
             int iso = Money.decimals(amount.currency());
             int taken = exponents.getOrDefault(amount.currency(), iso);
             long step = BigInteger.TEN.pow(Math.max(0, iso - taken)).longValueExact();
             return amount.minor() % step == 0
                     ? null
-                    : "the payment's provider takes " + amount.currency() + " only with " + taken + " decimals, and "
+                    : "the provider accepts " + amount.currency() + " only with " + taken + " decimals, but "
                             + amount
-                            + " has more; it is never rounded. Give minor units that are a multiple of " + step
+                            + " has more, and amounts are never rounded. The amount in minor units must be a multiple of "
+                            + step
                             + ", such as "
                             + 1_500 * step + " for " + new Money(1_500 * step, amount.currency());
         }
     }
 
-    /** A provider call is recorded in our database before it is made. If it has not begun this long after that, it is not made at all. */
+    /** The maximum delay between recording a provider call in our database and starting it. After that, the call is not made. */
     public static final Duration MAX_START_DELAY = Duration.ofSeconds(2);
 
     /**
-     * The longest time that a call of that many HTTP requests can take. A worker may begin the call only if its exclusive claim on the
-     * refund lasts at least that much longer.
+     * Returns the maximum duration of a call with this many HTTP requests. A worker may start the call only if its claim on the refund
+     * remains valid for at least that long.
      *
      * @param requests 1 for a send, {@code lookup.maxRequests} for a lookup
      */
@@ -352,8 +359,8 @@ public record ProviderContract(
     }
 
     /**
-     * How long a lookup, or a send with the read of its payment, takes if the provider uses the whole read timeout for every request. A
-     * worker's claim on a refund lasts longer than this, so that a slow provider can finish the call.
+     * Returns the duration of a lookup, or of a send including its payment fetch, if every request takes the full read timeout. A worker's
+     * claim on a refund lasts longer than this, so that a slow provider can finish the call.
      */
     public Duration longestCallTimeout() {
         Duration read = httpLimits.readTimeout().multipliedBy(requestsPerSendWithEarlierRefunds() - 1);
@@ -376,7 +383,7 @@ public record ProviderContract(
         return capabilities.readsPayment() ? 2 : 1;
     }
 
-    /** Whether we can ask the provider what money has gone back to a payment's customer, by fetching the payment or listing its refunds. */
+    /** Whether we can learn a payment's refunds from the provider, either by fetching the payment or by listing its refunds. */
     public boolean canReadRefundsOfPayment() {
         return capabilities.readsPayment() || lookup.ways().contains(LookupWay.LIST_BY_PAYMENT);
     }
@@ -386,17 +393,20 @@ public record ProviderContract(
         return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
     }
 
-    /** How long after it was sent an unanswered refund request either shows in lookups or is certain never to be executed. */
+    /**
+     * Returns how long to wait after a request that got no response. By then, the refund is either visible in lookups or will never be
+     * created.
+     */
     public Duration sendVisibleWithin() {
         return timeLimits.maxInFlight().plus(lookup.visibilityDelay());
     }
 
-    /** How long before the idempotency key expires a resend must begin, so that it arrives in time. */
+    /** Returns how long before the idempotency key expires a resend must start in order to arrive in time. */
     public Duration resendMargin() {
         return MAX_START_DELAY.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
     }
 
-    /** How long after the first send a resend may still begin; zero or less means never. */
+    /** Returns how long after the first send a resend may still start. Zero or less means that resends are never allowed. */
     public Duration resendWindow() {
         return key.resend().isAllowed() ? key.life().minus(resendMargin()) : Duration.ZERO;
     }

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the provider's event id, the same in every redelivery
  * @param refundRef the refund that it refers to
- * @param outcomeFor a pure function that takes our matching refund and returns the outcome that the event reports for it
+ * @param outcomeFor a pure function that, given our matching refund, returns the outcome that this event reports for it
  * @param response the parts of the report that we store as evidence
- * @param refund the refund as the provider describes it, which we record as made by somebody else if it is none of ours. Null if the event
- *     describes none. We then record the response's {@link PaymentHint} instead, unless the event names a refund that we know
+ * @param refund the refund as the provider describes it, or null if the event describes no refund. If the refund is not ours, it is
+ *     recorded as an external refund. If this is null and the event refers to no known refund, the response's {@link PaymentHint} is
+ *     recorded instead
  */
 public record ProviderEvent(
         String id,
@@ -33,7 +34,7 @@ public record ProviderEvent(
 
     private static final ProviderOutcome.Unknown UNREADABLE = new ProviderOutcome.Unknown("unreadable_event");
 
-    /** An event which says only that this refund has changed, so that we must look the refund up. */
+    /** Creates an event that only reports that a refund has changed. Refund Fence then looks up the refund. */
     public static ProviderEvent changed(String id, String providerRefundId) {
         return new ProviderEvent(
                 id,
@@ -44,8 +45,8 @@ public record ProviderEvent(
     }
 
     /**
-     * An authentic webhook that we do not understand. It changes no refund, and is listed for operators among the provider reports that
-     * match no refund.
+     * Creates the event for a verified webhook that the adapter cannot parse. The event changes no refund. Operators see it in the list of
+     * unmatched provider events.
      *
      * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
      */
@@ -67,12 +68,12 @@ public record ProviderEvent(
      * The refund that an event refers to.
      *
      * @param providerKey our idempotency key; null if the event has none
-     * @param providerRefundId the provider's id; null if it names none
+     * @param providerRefundId the provider's refund ID; null if the event has none
      */
     public record RefundRef(
             @Nullable String providerKey, @Nullable String providerRefundId) {
 
-        /** For an event that names no refund. */
+        /** For an event that does not refer to a refund. */
         public static final RefundRef NONE = new RefundRef(null, null);
     }
 }

@@ -8,11 +8,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must implement {@link #render(SendRequest)} and
- * {@link #send(SendRequest)}; the other calls are needed only if the provider's {@link #contract} promises them.
+ * The adapter for one account at a provider, created by {@link ProviderType#open}. Every adapter must implement
+ * {@link #render(SendRequest)} and {@link #send(SendRequest)}. The other methods are needed only if the provider's {@link #contract}
+ * promises them.
  *
- * <p>A send is one HTTP request; a lookup by list may need several. Implementations are thread-safe, never retry or follow redirects (see
- * {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad response: they return an outcome.
+ * <p>A send is exactly one HTTP request; a lookup by list may need several. Implementations must be thread-safe, and must never retry or
+ * follow redirects (see {@link SingleAttemptHttpClient}). They report a network failure or a bad response as an outcome, not as an
+ * exception.
  */
 public interface ProviderGateway {
 
@@ -23,8 +25,8 @@ public interface ProviderGateway {
     String account();
 
     /**
-     * Checks a payment id when a calling service registers the payment with us, so that no payment is stored that cannot be refunded.
-     * Throws an {@link IllegalArgumentException} that describes the expected format.
+     * Validates the format of a payment ID when a caller registers the payment. Throws an {@link IllegalArgumentException} that describes
+     * the expected format if the payment could never be refunded.
      */
     default void requirePaymentId(String providerPaymentId) {}
 
@@ -34,33 +36,37 @@ public interface ProviderGateway {
     }
 
     /**
-     * Whether a payment can be on a seller's account, for which the merchant acts with its own credentials, as with Stripe Connect. If so,
-     * every call must act for the seller that its arguments name. If not, a payment with a seller is rejected.
+     * Whether payments can belong to sellers' accounts that the merchant accesses with its own credentials, as with Stripe Connect. If
+     * true, every call must act on behalf of the seller in its arguments. If false, payments with a seller are rejected.
      */
     default boolean supportsSellers() {
         return false;
     }
 
-    /** Checks the form of a seller's id. Throws an {@link IllegalArgumentException} that names the field and the fix. */
+    /** Validates the format of a seller ID. Throws an {@link IllegalArgumentException} that names the field and the fix. */
     default void requireSeller(String seller) {}
 
     /**
-     * Whether this is a second form of a payment's id, such as Stripe's {@code ch_…} for a {@code pi_…}. Only {@link #findPayment} can tell
-     * which payment it stands for, and may return the same id, as for a Stripe charge without a payment intent.
+     * Whether the ID is an alternative ID for a payment, such as a Stripe charge ({@code ch_…}) instead of its payment intent
+     * ({@code pi_…}). {@link #findPayment} resolves such an ID. It may return the same ID, for example for a Stripe charge that has no
+     * payment intent.
      */
     default boolean isOtherFormOfId(String id) {
         return false;
     }
 
     /**
-     * Fetches a payment from the provider by any form of its id alone. Called only if the contract sets {@code readsPayment}: when a
-     * caller registers a payment without an amount or with {@linkplain #isOtherFormOfId another form of the id}, before a refund is
-     * rejected as too large, and for each line of a batch. So it should take one request for a payment without refunds.
+     * Fetches a payment from the provider, given only one of its IDs.
+     *
+     * <p>This method is called only if the contract sets {@code readsPayment}. It is called when a caller registers a payment without an
+     * amount or with an {@linkplain #isOtherFormOfId alternative ID}, before a refund is rejected as too large, and for each line of a
+     * batch. It should therefore need only one request for a payment without refunds.
      *
      * @param id untrusted text
-     * @return null, without a request, if the provider finds no payment by its id alone
-     * @throws IllegalArgumentException if the id is malformed, or stands for several payments; the message names the field and the fix
-     * @throws PaymentReadException if the provider does not show the payment; with {@link StopReason#PAYMENT_NOT_FOUND} if it has none
+     * @return the payment; or null, without making a request, if the provider cannot fetch payments by ID alone
+     * @throws IllegalArgumentException if the ID is malformed or refers to several payments; the message names the field and the fix
+     * @throws PaymentReadException if the payment cannot be fetched; the reason is {@link StopReason#PAYMENT_NOT_FOUND} if it does not
+     *     exist
      */
     default @Nullable FoundPayment findPayment(String id) throws PaymentReadException {
         return null;
@@ -72,14 +78,14 @@ public interface ProviderGateway {
     }
 
     /**
-     * A payment as its provider has it now.
+     * The current state of a payment at its provider.
      *
-     * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
-     * @param captured what {@link #readPayment} shows: all captures so far, or the expected amount while the money is on its way.
-     *     Zero for an unpaid or failed payment
-     * @param refundedMinor what has gone back to the customer, in minor units. Null if that is not sure, as after a dispute or while a
-     *     refund is pending, or if the provider will not refund all the rest; a batch's check then calls {@link #readPayment}
-     * @param requests how many HTTP requests this answer took, which count against the rate limit
+     * @param providerPaymentId the canonical ID under which the payment is stored, whichever ID was passed in
+     * @param captured the same amount that {@link #readPayment} reports: the total captured so far, or the expected amount while the
+     *     capture is pending. Zero for an unpaid or failed payment
+     * @param refundedMinor the refunded total, in minor units. Null if the total is uncertain, as after a dispute or while a refund is
+     *     pending. Also null if the provider will not refund the whole remainder. For null, a batch check calls {@link #readPayment}
+     * @param requests how many HTTP requests the adapter made; they count against the rate limit
      */
     record FoundPayment(
             String providerPaymentId,
@@ -87,7 +93,7 @@ public interface ProviderGateway {
             @Nullable Long refundedMinor,
             int requests) {
 
-        /** For an answer that took one request. */
+        /** For a payment that was fetched with one request. */
         public FoundPayment(String providerPaymentId, Money captured, @Nullable Long refundedMinor) {
             this(providerPaymentId, captured, refundedMinor, 1);
         }
@@ -98,8 +104,9 @@ public interface ProviderGateway {
         }
 
         /**
-         * For a provider whose refunded total includes pending refunds. The total is sure only if the refunds that were listed after it
-         * have all ended, and the succeeded ones add up to it. For example, a pending 45.00 may fail between the two requests.
+         * For a provider whose refunded total includes pending refunds. List the refunds after fetching the total. The total is used only
+         * if all listed refunds have finished and the successful ones add up to it. For example, a pending refund of 45.00 could fail
+         * between the two requests.
          */
         public static FoundPayment of(
                 String providerPaymentId, Money captured, long totalMinor, List<ProviderEvent> allRefunds) {
@@ -132,8 +139,8 @@ public interface ProviderGateway {
     }
 
     /**
-     * Writes the refund's request, without secrets. The application stores the text before the first send. The same
-     * refund and settings must give the same text.
+     * Builds the refund request as text, without secrets. Refund Fence stores the text before the first send. The same refund and settings
+     * must always produce the same text.
      */
     String render(SendRequest send);
 
@@ -155,21 +162,22 @@ public interface ProviderGateway {
     ProviderResult send(SendRequest send);
 
     /**
-     * Looks the refund up, using only {@code way}. If this payment cannot be searched that way, the outcome is {@code NotSent} with
-     * {@link StopReason#NO_LOOKUP}.
+     * Looks up the refund, using only the method {@code way}. If that method does not work for this payment, the outcome is {@code NotSent}
+     * with {@link StopReason#NO_LOOKUP}.
      *
-     * @param way one of the contract's; {@code PROVIDER_ID} only if {@code send.providerRefundId()} is set
+     * @param way a lookup method from the contract; {@code PROVIDER_ID} is used only if {@code send.providerRefundId()} is set
      */
     default ProviderResult lookUp(SendRequest send, LookupWay way) {
         return new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
     }
 
     /**
-     * Looks up any refund of the account, ours or not, by the provider's id. A found refund is the one element of the result's
-     * {@code reports}. The outcome is {@code NotFound} only if the provider itself says so.
+     * Looks up any refund in the account by the provider's refund ID, whether or not we sent it. If the refund is found, it is the only
+     * element of the result's {@code reports}. Return {@code NotFound} only if the provider itself says that the refund does not exist.
      *
-     * <p>What the provider lists as a refund may have moved no money: Stripe lists the uncaptured rest of a partly captured payment as one.
-     * The outcome is {@code Failed} if it certainly moved none, and {@code Declined}, with it in {@code reports}, if that is only likely.
+     * <p>Some entries that a provider lists as refunds move no money. For example, Stripe lists the uncaptured remainder of a partly
+     * captured payment as a refund. Return {@code Failed} if the entry certainly moved no money. If that is only likely, return
+     * {@code Declined} with the entry in {@code reports}.
      *
      * @param providerRefundId untrusted text
      */
@@ -186,10 +194,14 @@ public interface ProviderGateway {
     }
 
     /**
-     * Reads a payment with its refunds and disputes. Called before each send if the contract sets {@code readsPayment}. If the provider can
-     * only list a payment's refunds, it is called after a sign that money has left the payment ({@link PaymentHint}), before a bank
-     * transfer, and before a send that has waited so long that the customer may have been paid by hand. The default only lists the refunds,
-     * and reports the largest possible captured amount, so that any registered amount passes.
+     * Fetches a payment with its refunds and disputes.
+     *
+     * <p>If the contract sets {@code readsPayment}, this method is called before each send. If the provider can only list a payment's
+     * refunds, it is called after a {@link PaymentHint}, before a manual payout, and before a send that was delayed so long that the
+     * customer may have been refunded manually.
+     *
+     * <p>The default implementation only lists the refunds. It reports the largest possible captured amount, so any registered amount is
+     * accepted.
      *
      * @throws IllegalArgumentException for a malformed payment id
      */
@@ -206,9 +218,10 @@ public interface ProviderGateway {
                 new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.UNEXPLAINED);
             case ProviderOutcome.Unknown unknown ->
                 new PaymentRead.NoResponse(
-                        new ProviderOutcome.NotSent("its refunds could not be listed: " + unknown.why()));
+                        new ProviderOutcome.NotSent("the payment's refunds could not be listed: " + unknown.why()));
             case ProviderOutcome.NotSent notSent -> new PaymentRead.NoResponse(notSent);
-            default -> new PaymentRead.NoResponse(new ProviderOutcome.NotSent("its refunds could not be listed"));
+            default ->
+                new PaymentRead.NoResponse(new ProviderOutcome.NotSent("the payment's refunds could not be listed"));
         };
         return new PaymentResult(read, listed.reports(), List.of());
     }
@@ -224,22 +237,24 @@ public interface ProviderGateway {
     }
 
     /**
-     * Asks the provider whether the account is set up as our documentation requires, for {@code ./refunds provider check}. Returns a
-     * sentence with the fix for each problem, without secrets; empty if all is well, or if the provider cannot be asked.
+     * Checks with the provider that the account is set up as our documentation requires. Used by {@code ./refunds provider check}. Returns
+     * one sentence for each problem, with the fix and without secrets. Returns an empty list if there are no problems, or if the provider
+     * offers no way to check.
      */
     default List<String> unmetPrerequisites() {
         return List.of();
     }
 
     /**
-     * The result of reading a payment. If one of its requests got no answer, the lists hold what the earlier requests showed.
+     * The result of fetching a payment. If one of the requests got no response, the lists contain what the earlier requests returned.
      *
      * @param refunds the listed refunds, ours included
      * @param disputes the open, lost and won disputes, but no inquiries, which take no money
-     * @param refundedMinor the provider's own total of the pending and paid refunds, in minor units, without chargebacks or the released
-     *     rest of a partial capture. A lower total than {@code refunds} shows a return that the list lacks. Null if not shown
-     * @param refundLimit the most that can go back through the provider in total, including what already has. For example, it is 55.00
-     *     if 25.00 of 80.00 were paid with a voucher that the provider cannot refund. Null if the provider states no limit
+     * @param refundedMinor the provider's own total of pending and paid refunds, in minor units; null if the provider does not report it.
+     *     It excludes chargebacks and the uncaptured remainder of a partial capture. A total below the sum of {@code refunds} means that a
+     *     refund was returned and the list does not show it
+     * @param refundLimit the maximum total that the provider can refund, including earlier refunds; null if the provider states no limit.
+     *     For example, the limit is 55.00 if 25.00 of an 80.00 payment was paid with a voucher that the provider cannot refund
      */
     record PaymentResult(
             PaymentRead read,
@@ -274,7 +289,7 @@ public interface ProviderGateway {
      * The result of a send or a lookup.
      *
      * @param response the parts of the response to store as evidence; null if there was no response
-     * @param reports the refunds that a lookup has shown besides ours
+     * @param reports the other refunds that a lookup returned
      */
     record ProviderResult(ProviderOutcome outcome, @Nullable Response response, List<ProviderEvent> reports) {
 
@@ -301,8 +316,8 @@ public interface ProviderGateway {
         }
 
         /**
-         * The result of one HTTP request. {@code interpreter} interprets a response. A request that never left is
-         * {@code NotSent}, and one without a response is {@code Unknown}.
+         * Converts the result of one HTTP request. A response is passed to {@code interpreter}. A request that was never sent becomes
+         * {@code NotSent}, and a request without a response becomes {@code Unknown}.
          */
         public static ProviderResult fromHttp(
                 HttpResult http, Function<HttpResult.Replied, ProviderResult> interpreter) {

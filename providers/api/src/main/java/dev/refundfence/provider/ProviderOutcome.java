@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one call to a provider says about a refund. An adapter maps every response, and every missing response, to exactly one of these. */
+/**
+ * The outcome of one provider call for a refund. An adapter maps every response, and the absence of a response, to exactly one of these.
+ */
 public sealed interface ProviderOutcome {
 
     /** The value in logs, metrics and the {@code outcome} columns. */
@@ -22,7 +24,7 @@ public sealed interface ProviderOutcome {
         };
     }
 
-    /** A description for people. It may quote the provider. */
+    /** Returns a human-readable description, which may quote the provider. */
     default String text() {
         return switch (this) {
             case Succeeded s -> "succeeded as " + s.providerRefundId();
@@ -30,14 +32,14 @@ public sealed interface ProviderOutcome {
             case Failed f -> "failed: " + f.code();
             case Declined d -> "declined: " + d.code();
             case NotSent n -> "not sent: " + n.why();
-            case NotFound n -> "nothing found by " + n.how();
+            case NotFound n -> "not found (" + n.how() + ")";
             case Ambiguous a -> "ambiguous: " + String.join(", ", a.candidates());
-            case Mismatch m -> "not as requested: " + m.what();
+            case Mismatch m -> "does not match the request: " + m.what();
             case Unknown u -> "unknown: " + u.why();
         };
     }
 
-    /** The provider's id of our refund, where this outcome names it; else null. */
+    /** Returns the provider's ID for our refund, or null if this outcome does not include it. */
     default @Nullable String namedRefundId() {
         return switch (this) {
             case Succeeded s -> s.providerRefundId();
@@ -52,14 +54,15 @@ public sealed interface ProviderOutcome {
         };
     }
 
-    /** The refund is done, and the response's amount, currency and payment are those that we sent. */
+    /** The refund succeeded, and the amount, currency and payment in the response match our request. */
     record Succeeded(String providerRefundId) implements ProviderOutcome {}
 
     /**
-     * Accepted and not done yet.
+     * The provider accepted the refund, but has not completed it yet.
      *
-     * @param providerRefundId null where the provider gives no id before the refund is done
-     * @param awaitsFunds whether the provider holds the refund until the merchant's balance covers it, and then pays it unasked
+     * @param providerRefundId null if the provider assigns no ID until the refund completes
+     * @param awaitsFunds whether the provider is holding the refund until the merchant's balance covers it, and will then pay it
+     *     automatically
      */
     record Pending(@Nullable String providerRefundId, String reason, boolean awaitsFunds) implements ProviderOutcome {
 
@@ -70,11 +73,11 @@ public sealed interface ProviderOutcome {
     }
 
     /**
-     * Our refund, identified by its id or our key, ended without moving money or was returned.
+     * Our refund failed without moving money, or was returned. The response must identify the refund by its ID or our idempotency key.
      *
-     * @param reviewReason why the refund waits for an operator, with the values of {@link Declined}; null if the refund fails for good.
-     *     Give a reason only if the provider will certainly never pay this refund, because it may then be sent again with a
-     *     new idempotency key
+     * @param reviewReason why the refund needs review, with the same values as in {@link Declined}; null if the failure is final. Set a
+     *     reason only if the provider will certainly never pay this refund, because the refund may then be sent again with a new
+     *     idempotency key
      */
     record Failed(
             String providerRefundId, String code, @Nullable ReviewReason reviewReason) implements ProviderOutcome {
@@ -88,26 +91,27 @@ public sealed interface ProviderOutcome {
     /**
      * The provider declined this request, which will never move money. An earlier request for the same refund may still have paid.
      *
-     * @param code the provider's error code, for people; our rules never depend on it
-     * @param reviewReason why the refund waits for an operator: {@code insufficient_balance}, {@code not_captured},
-     *     {@code payment_disputed} (which holds the refund if we find the dispute), {@code reversal_declined}, {@code fix_and_resend}
-     *     for another cause that can be fixed, or {@code decline_unclear} for any rejection that the adapter does not know. Null only for a
-     *     rejection that is known to be final
+     * @param code the provider's error code, for display; no rule depends on it
+     * @param reviewReason why the refund needs review; null only if the decline is known to be final. One of {@code insufficient_balance},
+     *     {@code not_captured}, {@code payment_disputed}, {@code reversal_declined}, {@code fix_and_resend} for any other fixable cause, or
+     *     {@code decline_unclear} for a decline that the adapter does not recognize. With {@code payment_disputed}, the refund is put on
+     *     hold if we find the dispute
      * @param replayed whether the provider replayed its stored response to an earlier request
      */
     record Declined(String code, @Nullable ReviewReason reviewReason, boolean replayed) implements ProviderOutcome {
 
-        /** A final rejection, which needs no review. */
+        /** A final decline, which needs no review. */
         public Declined(String code) {
             this(code, null, false);
         }
     }
 
     /**
-     * The provider certainly did not process the request: it never left, or was turned away, as for wrong credentials or a rate limit.
+     * The provider certainly did not process the request. Either it was never sent, or the provider rejected it before processing, for
+     * example for invalid credentials or a rate limit.
      *
-     * @param why an explanation for people; our rules depend only on {@code reason}
-     * @param retryAfter the wait that the provider asked for; null if none
+     * @param why a human-readable explanation; rules depend only on {@code reason}
+     * @param retryAfter how long the provider told us to wait; null if it did not say
      */
     record NotSent(StopReason reason, String why, @Nullable Duration retryAfter) implements ProviderOutcome {
 
@@ -116,7 +120,7 @@ public sealed interface ProviderOutcome {
             this(reason, reason.word(), null);
         }
 
-        /** The provider was {@linkplain StopReason#UNREACHABLE unreachable}, and asked for this wait. */
+        /** The provider was {@linkplain StopReason#UNREACHABLE unreachable}. Retry after the given delay. */
         public NotSent(String why, @Nullable Duration retryAfter) {
             this(StopReason.UNREACHABLE, why, retryAfter);
         }
@@ -127,15 +131,12 @@ public sealed interface ProviderOutcome {
         }
     }
 
-    /**
-     * A lookup found nothing. The refund may exist all the same, and not be visible yet. {@code how} names the kind of lookup, such as
-     * "by its id".
-     */
+    /** A lookup found nothing. The refund may still exist but not be visible yet. {@code how} describes the lookup, such as "by its id". */
     record NotFound(String how) implements ProviderOutcome {}
 
     /**
-     * A lookup found several refunds, or one that could be somebody else's, or an id that another of our refunds has.
-     * {@code candidates} are the provider's refund ids.
+     * A lookup could not identify our refund. It found several refunds, a refund that may be someone else's, or an ID that already belongs
+     * to another of our refunds. {@code candidates} are the provider's refund IDs.
      */
     record Ambiguous(List<String> candidates) implements ProviderOutcome {
 

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * @param baseUrl the address of the provider's API, without a slash at its end
  * @param account the merchant account, mode and region, as stored with payments
  * @param contract what the provider guarantees, with the configured overrides and timeouts applied
- * @param webhookSecrets what signs its webhooks; two during a rotation, none if they are not set up
+ * @param webhookSecrets the webhook signing secrets: usually one, two during a rotation, and none if webhooks are not set up
  * @param values all settings as text, by key; read them with {@link #get}
  * @param onRequest runs on the calling thread before each request of a client from {@link #newHttpClient}, to count that request towards
  *     the rate limit
- * @param onResponse gets each complete response of such a client, on the calling thread, to notice rejections for the rate limit
+ * @param onResponse receives each complete response from such a client, on the calling thread, to detect rate limit errors
  */
 public record ProviderSettings(
         URI baseUrl,
@@ -39,7 +39,7 @@ public record ProviderSettings(
     public ProviderSettings {
         if (baseUrl.getHost() == null || !baseUrl.toString().matches("https?://[^@?#]*")) {
             throw new IllegalArgumentException(
-                    "base-url must be like https://host or http://host:port, without user, query or fragment");
+                    "base-url must look like https://host or http://host:port, without a user name, query or fragment");
         }
         if (account.isBlank()) {
             throw new IllegalArgumentException("account must not be blank");
@@ -74,7 +74,7 @@ public record ProviderSettings(
         return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest, onResponse);
     }
 
-    /** The value of a setting such as {@code api-key}, also if it is spelt {@code API_KEY}; empty if it is not set. */
+    /** Returns the value of a setting such as {@code api-key}, which also matches {@code API_KEY}. Empty if the setting is not set. */
     public String get(String key) {
         return values.getOrDefault(normalizeKey(key), "");
     }

@@ -23,14 +23,14 @@ public interface ProviderType {
     }
 
     /**
-     * The keys that only this type knows and reads with {@link ProviderSettings#get}, such as {@code api-key}. The application rejects to
-     * start with a key that neither this set nor the application itself knows.
+     * Returns the keys of this provider's own settings, such as {@code api-key}, which it reads with {@link ProviderSettings#get}. Refund
+     * Fence refuses to start if a provider has a setting that is neither in this set nor a standard one.
      */
     Set<String> settingKeys();
 
     /**
-     * Validates the settings that only this type knows, and returns the errors. Each begins with its key and says the
-     * fix, such as {@code "api-key must be a secret key"}. None may contain a value, which could be a secret.
+     * Validates this provider's own settings, and returns the errors. Each error starts with the setting's key and states the fix, such as
+     * {@code "api-key must be a secret key"}. Errors must not contain setting values, which could be secrets.
      */
     List<String> validate(ProviderSettings settings);
 
@@ -43,18 +43,18 @@ public interface ProviderType {
     }
 
     /**
-     * Whether this response, to any request, says that the account makes too many requests. The application then lowers its rate for a while.
-     * A rejection that is about one payment does not count. The answer decides nothing about a refund. Must not throw.
+     * Whether this response means that the account has exceeded the provider's rate limit. Refund Fence then lowers its request rate for a
+     * while; no refund's outcome is affected. Return false for a limit that applies to a single payment. Must not throw.
      */
     default boolean isRateLimited(HttpResult.Replied response) {
         return response.status() == 429;
     }
 
-    /** Makes the adapter from valid settings. It must not use the network yet. */
+    /** Creates the adapter from valid settings. Must not make network calls. */
     ProviderGateway open(ProviderSettings settings);
 
     /**
-     * Makes the reader of the provider's webhooks. Called only if {@link ProviderSettings#webhookSecrets} has any.
+     * Creates the reader for the provider's webhooks. Called only if {@link ProviderSettings#webhookSecrets} is not empty.
      *
      * @throws IllegalArgumentException if the secrets are invalid. The message says what they must look like, and does not quote them
      */
@@ -62,7 +62,7 @@ public interface ProviderType {
         throw new IllegalArgumentException("must not be set, because this provider sends no webhooks");
     }
 
-    /** Whether these settings certainly move no real money. If not, {@code ./refunds provider check} refuses to run. */
+    /** Whether these settings are certainly for a test account. If not, {@code ./refunds provider check} refuses to run. */
     default boolean isTest(ProviderSettings settings) {
         return false;
     }

@@ -13,14 +13,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller may add to a refund for its provider. The application rejects anything else before it stores the refund. Immutable.
+ * The additional fields that a caller may send with a refund for this provider. Refund Fence rejects any other field before it stores the
+ * refund. Immutable.
  *
- * @param types the provider fields, by the provider's own names. The adapter finds their values in {@link
- *     SendRequest.CallerFields#providerFields}
+ * @param types the provider fields, by the provider's own names. The adapter finds their values in
+ *     {@link SendRequest.CallerFields#providerFields}
  * @param metadataLimits null if the provider's refunds have no metadata. The adapter finds it in {@link RefundLabels#metadata}
- * @param sendsMetadata whether the account has the setting {@code send-metadata}. An adapter declares false
- * @param hasReversal whether a text from {@link ProviderGateway#render} takes money back from the payment's seller. If the provider rejects
- *     such a request, operators can have it rendered again {@link SendRequest.CallerFields#withoutReversal}
+ * @param sendsMetadata whether the account has {@code send-metadata} enabled. Adapters pass false
+ * @param hasReversal tests whether a request from {@link ProviderGateway#render} takes money back from the payment's seller. If the
+ *     provider declines such a request, operators can resend the refund {@link SendRequest.CallerFields#withoutReversal}
  */
 public record RefundFields(
         Map<String, FieldType> types,
@@ -28,7 +29,7 @@ public record RefundFields(
         boolean sendsMetadata,
         Predicate<String> hasReversal) {
 
-    /** For a provider that takes nothing. */
+    /** For a provider that accepts no additional fields. */
     public static final RefundFields NONE = new RefundFields(Map.of(), null, false, request -> false);
 
     public RefundFields {
@@ -45,8 +46,8 @@ public record RefundFields(
     }
 
     /**
-     * What is wrong with a refund's fields, and the fix; null if nothing is. The message quotes no value. Metadata that is not sent has no
-     * limits.
+     * Validates a refund's fields. Returns the first error with its fix, or null if the fields are valid. The message contains no field
+     * values. Metadata is checked only if it is sent to the provider.
      *
      * @param providerFields as {@link ProviderFields#copyOf} returns them
      */
@@ -80,10 +81,10 @@ public record RefundFields(
             String path = ProviderFields.pathOf(parent, name);
             FieldType type = types.get(name);
             if (type == null) {
-                return path + " is not known at the payment's provider; "
+                return path + " is not supported by the payment's provider; "
                         + (types.isEmpty()
-                                ? "it takes no provider fields, so leave them out"
-                                : "known are " + String.join(", ", new TreeSet<>(types.keySet())));
+                                ? "this provider accepts no provider fields, so omit them"
+                                : "the supported fields are " + String.join(", ", new TreeSet<>(types.keySet())));
             }
             String error = firstErrorOfValue(path, type, field.getValue());
             if (error != null) {
@@ -100,7 +101,7 @@ public record RefundFields(
             case Text(int maxLength) ->
                 value instanceof String text && !text.isEmpty() && text.length() <= maxLength
                         ? null
-                        : path + " must be a text of 1 to " + maxLength + " characters";
+                        : path + " must be a string of 1 to " + maxLength + " characters";
             case ListOf list -> firstErrorOfList(path, list, value);
         };
     }
@@ -122,10 +123,10 @@ public record RefundFields(
     }
 
     /**
-     * How much of a caller's metadata fits into a refund. Lengths are in characters.
+     * The limits on the metadata that a caller can send with a refund. Lengths are in characters.
      *
      * @param maxKeys the provider's limit, less the keys that the adapter adds
-     * @param reservedKeys the keys by which we recognise our refunds. A caller may use none of them, in any spelling
+     * @param reservedKeys the keys that the adapter uses to identify our refunds. Callers cannot use them, in any spelling
      */
     public record MetadataLimits(int maxKeys, int maxKeyLength, int maxValueLength, Set<String> reservedKeys) {
 
@@ -138,7 +139,7 @@ public record RefundFields(
 
         private @Nullable String firstError(Map<String, String> metadata) {
             if (metadata.size() > maxKeys) {
-                return "metadata goes to the provider, and so may have at most " + maxKeys + " keys; it has "
+                return "metadata is sent to the provider, so it can have at most " + maxKeys + " keys; it has "
                         + metadata.size();
             }
             for (Map.Entry<String, String> label : new TreeMap<>(metadata).entrySet()) {
@@ -147,14 +148,14 @@ public record RefundFields(
                 if (key.isBlank()
                         || key.length() > maxKeyLength
                         || !KEY_PATTERN.matcher(key).matches()) {
-                    return path + " goes to the provider, so its key must be 1 to " + maxKeyLength
-                            + " letters, digits, blanks or _ . : -";
+                    return path + " is sent to the provider, so its key must be 1 to " + maxKeyLength
+                            + " letters, digits, spaces or _ . : -";
                 }
                 if (reservedKeys.stream().anyMatch(ours -> plainSpelling(ours).equals(plainSpelling(key)))) {
-                    return path + " is set by Refund Fence at the provider; use another key";
+                    return path + " is reserved by Refund Fence; use a different key";
                 }
                 if (label.getValue().length() > maxValueLength) {
-                    return path + " goes to the provider, and so may have at most " + maxValueLength + " characters";
+                    return path + " is sent to the provider, so it can have at most " + maxValueLength + " characters";
                 }
             }
             return null;

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The caller's order number, refund reason and metadata, as far as the settings {@code order-number-from}, {@code send-reason} and {@code
- * send-metadata} let them reach the provider. Each is empty if it is not to be sent. The first two are one line of text, and the metadata is
- * sorted by key. They may hold personal data. Immutable.
+ * The order number, refund reason and metadata to send to the provider. The settings {@code order-number-from}, {@code send-reason} and
+ * {@code send-metadata} control which are sent; the others are empty. The order number and the reason are single lines of text, and the
+ * metadata is sorted by key. All three may contain personal data. Immutable.
  */
 public record RefundLabels(String orderNumber, String reason, Map<String, String> metadata) {
 
@@ -22,10 +22,10 @@ public record RefundLabels(String orderNumber, String reason, Map<String, String
     static final String SEND_METADATA = "send-metadata";
     private static final String METADATA_PREFIX = "metadata.";
 
-    /** The keys of these settings. No {@link ProviderType#settingKeys} needs to list them. */
+    /** The keys of these three settings. Adapters do not need to list them in {@link ProviderType#settingKeys}. */
     public static final Set<String> SETTING_KEYS = Set.of(ORDER_NUMBER_FROM, SEND_REASON, SEND_METADATA);
 
-    /** Replaces line breaks and other control characters, which PayPal rejects, with a blank. */
+    /** Replaces line breaks and other control characters with spaces, because PayPal rejects them. */
     public RefundLabels {
         orderNumber = oneLine(orderNumber);
         reason = oneLine(reason);
@@ -75,12 +75,13 @@ public record RefundLabels(String orderNumber, String reason, Map<String, String
             errors.add(SEND_METADATA + " must be true or false");
         } else if (settings.get(SEND_METADATA).equals("true")
                 && type.contract().fields().metadataLimits() == null) {
-            errors.add(SEND_METADATA + " must not be set, because we send no metadata of callers to " + type.name());
+            errors.add(SEND_METADATA + " must not be set, because callers' metadata cannot be sent to " + type.name());
         }
         if (!type.supportsLabels()) {
             Stream.of(ORDER_NUMBER_FROM, SEND_REASON)
                     .filter(key -> !settings.get(key).matches("(false)?"))
-                    .map(key -> key + " must not be set, because a refund at " + type.name() + " has no field for it")
+                    .map(key ->
+                            key + " must not be set, because " + type.name() + " refunds have no field for this value")
                     .forEach(errors::add);
             return errors;
         }

@@ -42,8 +42,9 @@ public final class RefundListSearch {
      * One refund in the list.
      *
      * @param id the provider's id
-     * @param reference the merchant reference, which is our key if the refund is ours; null if it has none
-     * @param createdAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
+     * @param reference the merchant reference, which for our own refunds is the idempotency key; null if there is none
+     * @param createdAt when the refund was created, by the provider's clock. Null if unknown, or if the provider may list our refunds
+     *     without their idempotency key
      * @param outcome the lookup's outcome if this is our refund
      * @param evidence what to store if this is our refund; null to store the page's response
      * @param report what to store if this is another refund; null to ignore it
@@ -85,8 +86,8 @@ public final class RefundListSearch {
     }
 
     /**
-     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached. The refunds on those pages that lack our
-     * key are the result's {@code reports}.
+     * Fetches pages until one contains our refund, the list ends, or {@code maxRequests} is reached. Refunds on those pages that do not
+     * have our idempotency key are returned in the result's {@code reports}.
      *
      * @param fetch requests the page after a cursor, or the first page
      * @param parse parses the body of a response with status 200
@@ -168,7 +169,7 @@ public final class RefundListSearch {
                         payment.seller()),
                 LookupWay.LIST_BY_PAYMENT);
         return listed.outcome() instanceof Ambiguous
-                ? new ProviderResult(new NotFound("in the payment's list"), null, listed.reports())
+                ? new ProviderResult(new NotFound("in the payment's list of refunds"), null, listed.reports())
                 : listed;
     }
 
@@ -188,7 +189,7 @@ public final class RefundListSearch {
         return outcomeIfListed(send, refunds).orElseGet(() -> {
             List<ListedRefund> candidates =
                     refunds.stream().filter(unreferencedAndCouldBeOurs(send)).toList();
-            return candidates.isEmpty() ? new NotFound("in the payment's list") : ambiguous(candidates);
+            return candidates.isEmpty() ? new NotFound("in the payment's list of refunds") : ambiguous(candidates);
         });
     }
 

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * A refund as its provider describes it, which may or may not be one of ours. Immutable.
  *
  * @param providerRefundId the provider's id; at most 255 characters
- * @param providerPaymentIds none, one or two ids of its payment, each in the form in which a payment is registered
+ * @param providerPaymentIds up to two IDs of the refunded payment, each in the form used to register payments
  * @param amount null if unknown; an amount outside 1 to {@link Money#MAX_MINOR} becomes null
- * @param createdNoLaterThan the latest time at which the provider can have created the refund, by its clock and rounded down to
- *     that clock's precision; null if unknown
+ * @param createdNoLaterThan the latest time at which the provider can have created the refund, by its clock and rounded down to that
+ *     clock's precision; null if unknown
  */
 public record ReportedRefund(
         String providerRefundId,
@@ -30,7 +30,7 @@ public record ReportedRefund(
     public ReportedRefund {
         providerPaymentIds = List.copyOf(providerPaymentIds);
         if (providerPaymentIds.size() > 2) {
-            throw new IllegalArgumentException("a refund names its payment by at most two ids");
+            throw new IllegalArgumentException("a refund can have at most two payment IDs");
         }
         if (amount != null && (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR)) {
             amount = null;
@@ -43,16 +43,16 @@ public record ReportedRefund(
         this(providerRefundId, providerPaymentIds, amount, status, null);
     }
 
-    /** What became of the refund. */
+    /** The status of the refund. */
     public enum Status implements LowerCaseEnum {
         SUCCEEDED,
         PENDING,
-        /** The refund moved no money, or the money came back. */
+        /** The refund moved no money, or was returned. */
         FAILED,
         /** The provider has given no status, or one that we do not know. */
         UNKNOWN;
 
-        /** Whether the provider has finished with the refund, one way or the other. */
+        /** Whether the refund has either succeeded or failed. */
         public boolean hasEnded() {
             return this == SUCCEEDED || this == FAILED;
         }
@@ -63,7 +63,10 @@ public record ReportedRefund(
         }
     }
 
-    /** Our own refund of that amount, with the id and status from a send's or lookup's outcome; null if that names no refund id. */
+    /**
+     * Describes one of our own refunds, using the ID and status from the outcome of a send or lookup. Returns null if the outcome has no
+     * refund ID.
+     */
     public static @Nullable ReportedRefund of(ProviderOutcome outcome, Money requested) {
         String id = outcome.namedRefundId();
         Status status = switch (outcome) {

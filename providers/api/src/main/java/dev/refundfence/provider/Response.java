@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the refund in the response, even if it does not match what we sent; null if none
  * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
  * @param hint what the response says about other refunds or chargebacks of the payment, such as "already refunded"; null if nothing
- * @param reason the provider's own sentence about a rejection, a failure or an error; null if it gave none. A blank one becomes null, and a
- *     long one is cut to {@link #MAX_REASON_LENGTH}. It may quote personal data, so it is shown to operators only, and is never put into a
+ * @param reason the provider's own message about a decline, failure or error; null if it gave none or a blank one. It is truncated to
+ *     {@link #MAX_REASON_LENGTH}. The message may contain personal data, so only operators see it. Never put it in a
  *     {@link ProviderOutcome}, which reaches logs, Temporal and callers
  */
 public record Response(

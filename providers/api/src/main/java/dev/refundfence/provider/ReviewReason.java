@@ -8,26 +8,34 @@ import java.util.Locale;
  * {@code pending_reason} has the details. Names such as {@code pending-for} are time limits in the provider's settings.
  */
 public enum ReviewReason implements LowerCaseEnum {
-    /** The provider accepted the refund and did not finish it within {@code pending-for}. Ask the provider. */
+    /** The provider accepted the refund, but did not complete it within {@code pending-for}. Contact the provider. */
     PENDING_TOO_LONG,
-    /** The provider may have paid, and neither a lookup nor a safe resend can tell. Check its dashboard, and record what happened. */
+    /**
+     * The provider may have paid the refund, and we cannot find out automatically. Check the provider's dashboard, and record what
+     * happened.
+     */
     OUTCOME_UNKNOWN,
-    /** The provider's refund has another amount, currency or payment than we sent. Record what was paid. */
+    /** The amount, currency or payment of the provider's refund differs from our request. Record what was paid. */
     AMOUNT_MISMATCH,
-    /** The customer may already have this money. Answer {@code already_paid} or {@code both_owed}. */
+    /** The customer may already have been refunded. Resolve with {@code already_paid} or {@code both_owed}. */
     POSSIBLE_DUPLICATE,
-    /** Too little is left for this refund: money has left the payment in another way, or the provider cannot refund all of it. */
+    /**
+     * The refund exceeds the refundable balance. Either external money has reduced the balance, or the provider cannot refund the whole
+     * payment.
+     */
     EXCEEDS_REFUNDABLE,
     /** The payment is disputed, or the provider has declined the refund because of a dispute. */
     PAYMENT_DISPUTED,
-    /** The payment's money has not arrived within 25 days, or the payment was unpaid, voided or failed from the start. */
+    /** The payment was not captured within 25 days, or it was unpaid, voided or failed from the start. */
     NOT_CAPTURED,
     /**
      * The provider has captured less than the caller registered, or our request might not refund this kind of payment properly. Check the
      * payment at the provider before sending.
      */
     CHECK_PAYMENT,
-    /** Nothing was paid, for a cause that can be fixed, such as a long outage or an API key of the wrong account. Fix it and send again. */
+    /**
+     * Nothing was paid, and the cause can be fixed, such as a long outage or an API key for the wrong account. Fix the cause, then resend.
+     */
     FIX_AND_RESEND,
     /** An operator has proposed a decision about the refund, and nobody has approved or rejected it. Decide again. */
     DECISION_UNAPPROVED,
@@ -39,7 +47,7 @@ public enum ReviewReason implements LowerCaseEnum {
     SELLER_DISCONNECTED,
     /** The provider has declined the refund because it cannot take the seller's share back, such as a transfer that is reversed already. */
     REVERSAL_DECLINED,
-    /** The provider has declined the refund, and its reason does not rule out that the customer has the money already. */
+    /** The provider declined the refund for an unclear reason, so the customer may already have been refunded. */
     DECLINE_UNCLEAR,
     /** Our database has lost data, which may include the send or the cancel of this refund. */
     DATA_LOSS;

@@ -9,16 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refund that we send to a provider, or look up there. The values come from its database row. Immutable.
+ * A refund to send to a provider or to look up there. Immutable.
  *
- * @param key our id of the refund, for logs and for the provider's metadata
+ * @param key our ID for the refund, used in logs and in the provider's metadata
  * @param providerKey the idempotency key and reference at the provider
- * @param providerPaymentId the payment at the provider
+ * @param providerPaymentId the provider's ID for the payment
  * @param providerRefundId the provider's id; null while none is known
  * @param sentRequest the request as {@link ProviderGateway#render} first wrote it, which a resend repeats exactly; null until it is
  *     rendered
  * @param acceptedAt when we accepted the refund request, by the database's clock; null if unknown
- * @param callerFields further fields of the calling service's refund request; {@link RefundLabels} selects those that the provider gets
+ * @param callerFields additional fields from the caller's refund request; {@link RefundLabels} selects which of them are sent to the
+ *     provider
  * @param seller the seller's account that holds the payment; null for the merchant's own payment
  */
 public record SendRequest(

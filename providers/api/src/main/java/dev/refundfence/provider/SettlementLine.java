@@ -12,17 +12,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a provider's settlement file. The file comes from an operator's upload, so a line decides no refund until a lookup at the
- * provider confirms it.
+ * A line of a provider's settlement file. Operators upload these files and could edit them, so a line does not decide a refund's outcome
+ * until a lookup at the provider confirms it.
  *
  * @param line its number in the file, from 1
  * @param providerKey our idempotency key; null if the file has none
  * @param providerRefundId the provider's id of the refund, or of the dispute
  * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
- * @param bookingId tells two bookings of the same refund apart, such as Stripe's balance transaction id. It is the same in every file that
- *     shows that booking; empty if the file has nothing of the kind
+ * @param bookingId distinguishes two entries for the same refund, such as Stripe's balance transaction ID. An entry has the same ID in
+ *     every file that lists it. Empty if the format has no such ID
  * @param mayBeConverted whether the amount is in the currency of the payout, which need not be the customer's
- * @param bookedAt when the provider booked it; null if the file does not say
+ * @param bookedAt when the provider recorded the entry; null if the file does not say
  */
 public record SettlementLine(
         long line,
@@ -41,10 +41,10 @@ public record SettlementLine(
     public SettlementLine {
         if (!ID_PATTERN.matcher(providerRefundId).matches()) {
             throw new IllegalArgumentException(
-                    "provider_refund_id must be 1 to 255 printable characters without blanks");
+                    "provider_refund_id must be 1 to 255 printable characters without spaces");
         }
         if (providerKey != null && !ID_PATTERN.matcher(providerKey).matches()) {
-            throw new IllegalArgumentException("provider_key must be 1 to 255 printable characters without blanks");
+            throw new IllegalArgumentException("provider_key must be 1 to 255 printable characters without spaces");
         }
         if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
             throw new IllegalArgumentException("amount_minor must be 1 to " + Money.MAX_MINOR + ", in minor units");
@@ -68,17 +68,17 @@ public record SettlementLine(
         return isComparableTo(ours) && !amount.equals(ours);
     }
 
-    /** What became of the money. Its {@link #word} is the {@code status} column of our own {@code plain} file format. */
+    /** The status of the line. Its {@link #word} is the value of the {@code status} column in our own {@code plain} file format. */
     public enum Status implements LowerCaseEnum {
-        /** The money moved. */
+        /** The refund was paid. */
         SUCCEEDED,
-        /** No money moved. */
+        /** The refund failed. */
         FAILED,
-        /** The money moved and came back. */
+        /** The refund was paid and then returned. */
         RETURNED,
         /** The customer's bank took the money back. The line has the dispute's id. */
         CHARGEBACK,
-        /** The money of a chargeback came back. The line has the dispute's id. */
+        /** A chargeback was reversed. The line has the dispute's ID. */
         CHARGEBACK_REVERSED;
 
         /** Whether the line is about a dispute, and not about a refund. */

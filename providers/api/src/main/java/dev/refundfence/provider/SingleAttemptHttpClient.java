@@ -174,7 +174,7 @@ public final class SingleAttemptHttpClient {
             private static final long serialVersionUID = 1L;
 
             TooLarge(int maxBytes) {
-                super("the answer's body has more than " + maxBytes + " bytes");
+                super("the response body is larger than " + maxBytes + " bytes");
             }
         }
 

@@ -4,9 +4,8 @@ import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
 /**
- * Why we did not call the provider, or why it turned the call away. {@code SendRules} says when each applies and what follows. Causes that
- * operators handle alike share a constant, and differ only in an explanatory text, on which no rule depends. A send is our request that the
- * provider pay a refund.
+ * Why we did not call the provider, or why the provider rejected the call without processing it. {@code SendRules} defines when each reason
+ * applies and what happens next. Causes that operators handle in the same way share one constant, and differ only in their message.
  */
 public enum StopReason implements LowerCaseEnum {
     /**
@@ -21,21 +20,24 @@ public enum StopReason implements LowerCaseEnum {
 
     /** Lost disputes have taken the whole payment. */
     DISPUTE_LOST,
-    /** The refund needs an operator's approval, and has none that matches its present details. */
+    /** The refund needs an operator's approval, and has no approval for its current details. */
     NOT_APPROVED,
     /** The payment is disputed, until the dispute is won or lost. */
     DISPUTED,
     /** An operator has proposed a decision about the refund, and nobody has approved or rejected it. */
     DECISION_UNAPPROVED,
-    /** Another refund, a chargeback or a bank transfer may have paid the customer or be about to, and its outcome is not known yet. */
+    /** Another refund, a chargeback or a manual payout may have paid the customer, or may be about to. Its outcome is not known yet. */
     EXTERNAL_MONEY_UNCONFIRMED,
-    /** Too little is left for the payment's unfinished refunds: money has left in another way, or the provider cannot refund it all. */
+    /**
+     * The payment's unfinished refunds exceed its refundable balance. Either external money has reduced the balance, or the provider cannot
+     * refund the whole payment.
+     */
     EXCEEDS_REFUNDABLE,
-    /** Money that the refund's requester has not seen may already have paid the customer. */
+    /** External money that the requester has not seen may already have paid the customer. */
     POSSIBLE_DUPLICATE,
-    /** The provider does not know the payment: its id or its seller is wrong, or our API key is another account's. */
+    /** The provider cannot find the payment. The payment ID or the seller is wrong, or the API key is for another account. */
     PAYMENT_NOT_FOUND,
-    /** The provider took the payment in another currency than the caller has registered. */
+    /** The payment's currency at the provider differs from the currency that the caller registered. */
     PAYMENT_CURRENCY_MISMATCH,
     /** The provider has captured less than the caller has registered. */
     CAPTURED_LESS,
@@ -45,7 +47,7 @@ public enum StopReason implements LowerCaseEnum {
     NOT_CAPTURED,
     /** The payment is unpaid, voided or has failed. */
     CAPTURE_ENDED,
-    /** The provider has refunded more of the payment than our records and its own list explain. */
+    /** The provider's refunded total is more than the refunds in our records and in the provider's own list account for. */
     REFUNDS_UNEXPLAINED,
     /** Our own worker was too slow or died before its call, or the payment changed while the worker was reading it. */
     STALLED,
@@ -55,11 +57,11 @@ public enum StopReason implements LowerCaseEnum {
     NO_LOOKUP,
     /** The provider rejects our credentials. All sends to it are then paused, until an operator has fixed the credentials. */
     CREDENTIALS_REJECTED,
-    /** The provider gives us no access to the account of the payment's seller. Other sellers' refunds go on. */
+    /** We have no access to the seller's account at the provider. Other sellers' refunds are not affected. */
     SELLER_DISCONNECTED,
-    /** The provider has turned the request away, and will take it after a wait that it has named. */
+    /** The provider rejected the request for now, and will accept it after a known delay. */
     ASKED_TO_WAIT,
-    /** The connection failed before the first byte, or the provider turned the request away unread. */
+    /** The connection failed before anything was sent, or the provider rejected the request without processing it. */
     UNREACHABLE;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */

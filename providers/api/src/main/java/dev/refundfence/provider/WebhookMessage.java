@@ -6,12 +6,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of reading an incoming webhook. Every result but a {@link Rejected} one is acknowledged, and the provider then never repeats
- * it. So a reader must understand a webhook, keep it whole with {@link ProviderEvent#unreadable}, or reject it.
+ * The result of reading an incoming webhook. Every result except {@link Rejected} is acknowledged, so the provider will not send the
+ * webhook again. A reader must therefore either parse a webhook, store it whole with {@link ProviderEvent#unreadable}, or reject it.
  */
 public sealed interface WebhookMessage {
 
-    /** Whether losing this message costs at most a delay, so that it is better dropped than rejected if it cannot be verified. */
+    /**
+     * Whether losing this message can only cause a delay. If such a message cannot be verified, dropping it is better than rejecting it.
+     */
     default boolean isDispensable() {
         return this instanceof OfOtherAccount other
                 ? other.message().isDispensable()
@@ -33,7 +35,7 @@ public sealed interface WebhookMessage {
         return this instanceof Ignored ? this : new OfOtherAccount(account, this);
     }
 
-    /** Nothing is stored, and the provider gets an error, so that it repeats the webhook. */
+    /** Nothing is stored. The provider receives an error response, and retries the webhook. */
     sealed interface Rejected extends WebhookMessage {
 
         /** For the log: why the webhook was rejected, and the setting that fixes that. Contains nothing from the webhook. */
@@ -58,7 +60,7 @@ public sealed interface WebhookMessage {
     /** An authentic webhook about a chargeback. */
     record Disputed(Dispute dispute) implements WebhookMessage {}
 
-    /** An authentic webhook which says that money may have left a payment, but describes no refund or dispute. */
+    /** An authentic webhook that suggests a payment was refunded or charged back, but does not describe the refund or dispute. */
     record Hinted(PaymentHint hint) implements WebhookMessage {}
 
     /**
@@ -69,7 +71,8 @@ public sealed interface WebhookMessage {
      * @param eventType the provider's name of the event, for operators; at most 50 characters
      * @param amount what was cancelled or has expired. The event is ignored unless the payment is registered with this amount: if 60.00 of
      *     an authorised 100.00 are captured, the expiry of the other 40.00 changes nothing. Null if the event applies whatever the amount
-     * @param wasAuthorised false for a declined payment. Those are many, so the event is stored only if the payment is registered already
+     * @param wasAuthorised false for a declined payment. Declined payments are common, so the event is stored only if the payment is
+     *     already registered
      */
     record Uncollected(
             String providerPaymentId,
@@ -81,8 +84,8 @@ public sealed interface WebhookMessage {
     record Collected(String providerPaymentId, String eventType) implements WebhookMessage {}
 
     /**
-     * An authentic webhook which says that a payment's money has arrived, or will not. It is neither stored nor believed: it only wakes
-     * the refunds that wait for that money.
+     * An authentic webhook that reports that a payment was captured, or never will be. The webhook is not stored or trusted. It only wakes
+     * the refunds that are waiting for the capture.
      *
      * @param providerPaymentIds the ids under which the payment may be registered
      */
@@ -93,8 +96,8 @@ public sealed interface WebhookMessage {
     }
 
     /**
-     * An authentic webhook from another account or mode than the reader's. It changes nothing at the reader's provider. If no other
-     * configured provider accepts it, and it is about money, it is listed for operators.
+     * An authentic webhook for a different account or mode than the one this reader is configured for. It is not applied to this account.
+     * If it concerns money and no other configured provider accepts it, it is listed for operators.
      *
      * @param account the account's name for operators, such as {@code ShopUK/test}
      * @param message neither rejected nor a batch
@@ -102,8 +105,8 @@ public sealed interface WebhookMessage {
     record OfOtherAccount(String account, WebhookMessage message) implements WebhookMessage {}
 
     /**
-     * An authentic webhook from a seller's account. A platform gets those for all that its sellers do, so {@code message} is treated as
-     * {@link OfOtherAccount} unless the payment is registered with this seller.
+     * An authentic webhook from a seller's account. A platform receives webhooks for all of its sellers' activity. So unless the payment is
+     * registered with this seller, {@code message} is treated as {@link OfOtherAccount}.
      *
      * @param providerPaymentIds the ids under which the message's payment may be registered. Empty if the message names only a refund,
      *     which must then be a known refund of such a payment
@@ -115,7 +118,7 @@ public sealed interface WebhookMessage {
         }
     }
 
-    /** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */
+    /** Several messages, which are stored in this order. If any of them is forged, the reader must reject the entire webhook. */
     record Batch(List<WebhookMessage> messages) implements WebhookMessage {
 
         /** Copies the list and flattens nested batches. Throws {@link IllegalArgumentException} for a rejected message. */
@@ -124,7 +127,7 @@ public sealed interface WebhookMessage {
                     .flatMap(message -> message instanceof Batch inner ? inner.messages().stream() : Stream.of(message))
                     .toList();
             if (messages.stream().anyMatch(Rejected.class::isInstance)) {
-                throw new IllegalArgumentException("a batch must hold no rejected message");
+                throw new IllegalArgumentException("a batch must not contain a rejected message");
             }
         }
     }

@@ -25,7 +25,7 @@ public interface WebhookReader {
      */
     WebhookMessage read(Map<String, List<String>> headers, byte[] body);
 
-    /** The text that the provider expects with status 200 once its webhook is stored; null if it takes a 204. */
+    /** Returns the body that the provider expects in a 200 response to a stored webhook, or null if a 204 is acceptable. */
     default @Nullable String acknowledgement() {
         return null;
     }

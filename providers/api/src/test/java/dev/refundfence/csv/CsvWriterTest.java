@@ -30,7 +30,7 @@ class CsvWriterTest {
             strings = {
                 "=A1", "+A1", "-A1", "@A1", "＝A1", " =A1", "\t=A1", "\r=A1", "\"=A1", "x;=A1", "x\n=A1", "x;\"=A1"
             })
-    void no_cell_begins_a_formula_whatever_delimiter_the_spreadsheet_expects(String hostile) throws IOException {
+    void prevents_formula_injection_with_any_delimiter(String hostile) throws IOException {
         assertThat(written("first", hostile).replace("\"", "").split("[,;\t\r\n]"))
                 .anyMatch(cell -> cell.startsWith("'") && cell.endsWith("A1"))
                 .noneMatch(cell -> cell.strip().matches("[-=+@＝].*"));

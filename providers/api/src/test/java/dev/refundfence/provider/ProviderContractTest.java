@@ -62,7 +62,7 @@ class ProviderContractTest {
 
     @ParameterizedTest
     @MethodSource("wrong")
-    void an_impossible_promise_is_rejected_by_its_configuration_key(Wrong wrong) {
+    void invalid_contract_error_includes_configuration_key(Wrong wrong) {
         assertThatThrownBy(wrong.made())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(
@@ -71,7 +71,7 @@ class ProviderContractTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, -1, Double.NaN, Double.POSITIVE_INFINITY})
-    void a_rate_that_is_never_or_for_ever_is_rejected(double rate) {
+    void rejects_zero_or_infinite_rate(double rate) {
         assertThatThrownBy(() -> new HttpLimits(OK, OK, rate)).hasMessageStartingWith("requests-per-second must ");
     }
 
@@ -86,7 +86,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void a_resend_must_begin_while_it_can_still_arrive_inside_the_keys_life() {
+    void resend_must_arrive_before_key_expires() {
         Duration margin = Duration.ofSeconds(2 + 6 + 3600);
 
         assertThat(resending(Resend.REPLAYS_ACCEPTED).resendMargin()).isEqualTo(margin);
@@ -96,12 +96,12 @@ class ProviderContractTest {
     }
 
     @Test
-    void a_lookup_of_several_requests_has_the_time_of_several() {
+    void lookup_timeout_scales_with_request_count() {
         assertThat(resending(Resend.REPLAYS_ACCEPTED).exchangeTimeout(3)).isEqualTo(Duration.ofSeconds(18));
     }
 
     @Test
-    void an_undocumented_promise_has_the_safe_default() {
+    void undocumented_guarantee_uses_safe_default() {
         assertThat(ProviderContract.NO_GUARANTEES.resendWindow()).isZero();
         assertThat(ProviderContract.NO_GUARANTEES.lookup().findsWithoutId()).isFalse();
         assertThat(ProviderContract.NO_GUARANTEES.timeLimits().maxInFlight()).isEqualTo(Duration.ofHours(1));
@@ -109,7 +109,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void the_most_trusted_way_that_is_open_is_taken() {
+    void picks_most_trusted_available_lookup_method() {
         LookupPromise promise = LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
 
         assertThat(promise.bestWay(true)).contains(LookupWay.PROVIDER_ID);

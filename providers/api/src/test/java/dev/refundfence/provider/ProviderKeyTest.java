@@ -33,32 +33,32 @@ class ProviderKeyTest {
         "shop, Refund-1, oun7yzwp2tgufzzolnfvyzuronvqdzqdn2vlc3tlguqnqlsqrnvq",
         "a, b, lgzhdlq3xsy5ghkbskmbp5frn62dt22pgfjawwwr2xhjreqkoe4a"
     })
-    void known_vectors_stay_what_they_are(String caller, String operationKey, String expected) {
+    void known_test_vectors_are_unchanged(String caller, String operationKey, String expected) {
         assertThat(key(caller, operationKey, ProviderKey.MAX_LENGTH)).hasToString(expected);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {16, 20, 51, 52})
-    void a_shorter_key_is_the_beginning_of_the_whole_one(int length) {
+    void shortened_key_is_prefix_of_full_key(int length) {
         String whole = key("shop", "refund-1", ProviderKey.MAX_LENGTH).value();
 
         assertThat(key("shop", "refund-1", length).value()).hasSize(length).isEqualTo(whole.substring(0, length));
     }
 
     @Test
-    void a_provider_that_takes_more_gets_the_whole_key() {
+    void provider_with_longer_limit_gets_full_key() {
         assertThat(key("shop", "refund-1", 255)).isEqualTo(key("shop", "refund-1", ProviderKey.MAX_LENGTH));
     }
 
     @Test
-    void a_provider_that_takes_too_little_is_rejected() {
+    void rejects_provider_with_too_short_key_limit() {
         assertThatThrownBy(() -> key("shop", "refund-1", 15))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a provider key needs at least 16 characters, not 15");
     }
 
     @Test
-    void ten_thousand_refunds_have_ten_thousand_keys_of_every_providers_alphabet() {
+    void keys_are_unique_and_valid_for_all_providers() {
         Set<ProviderKey> keys = new HashSet<>();
         for (int refund = 0; refund < 10_000; refund++) {
             ProviderKey key = key("shop", "refund-" + refund, ProviderKey.MIN_LENGTH);
@@ -70,13 +70,13 @@ class ProviderKeyTest {
     }
 
     @Test
-    void caller_and_key_do_not_run_together() {
+    void caller_and_key_boundary_is_unambiguous() {
         assertThat(key("ab", "c", 52)).isNotEqualTo(key("a", "bc", 52));
     }
 
     // Computed by Python from the same digest: its first 128 bits, less six for version 8 and the usual variant.
     @Test
-    void a_provider_that_takes_uuids_only_gets_one_made_of_the_same_name() {
+    void uuid_only_provider_gets_derived_uuid() {
         RefundKey refund = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
         KeyPromise promise = new KeyPromise(Alphabet.UUID, 36, Duration.ZERO, Resend.NO_PROMISE);
 
@@ -86,7 +86,7 @@ class ProviderKeyTest {
     }
 
     @Test
-    void key_that_would_change_an_address_is_rejected() {
+    void rejects_key_that_would_alter_url() {
         assertThatIllegalArgumentException().isThrownBy(() -> new ProviderKey("../wallets"));
     }
 }

@@ -18,12 +18,12 @@ class RefundFieldsTest {
             new RefundFields.ListOf(Map.of("quantity", new RefundFields.WholeNumber()), 2)));
 
     @Test
-    void only_the_declared_names_and_types_pass() {
+    void accepts_only_declared_names_and_types() {
         Map<String, Object> item = Map.of("quantity", 1);
 
         assertThat(error(Map.of("store", "abc", "items", List.of(item, item)))).isNull();
         assertThat(error(Map.of("store", "abcd")))
-                .isEqualTo("provider_fields.store must be a text of 1 to 3 characters");
+                .isEqualTo("provider_fields.store must be a string of 1 to 3 characters");
         assertThat(error(Map.of("items", item))).isEqualTo("provider_fields.items must be a list of 1 to 2 objects");
         assertThat(error(Map.of("items", List.of(item, item, item)))).contains("1 to 2 objects");
         assertThat(error(Map.of("items", List.of("shoe")))).isEqualTo("provider_fields.items[0] must be an object");
@@ -31,12 +31,12 @@ class RefundFieldsTest {
                 .startsWith("provider_fields.items[1].quantity must be a whole number");
         assertThat(error(Map.of("items", List.of(Map.of("qty", 1)))))
                 .startsWith("provider_fields.items[0].qty is not known")
-                .endsWith("known are quantity");
-        assertThat(RefundFields.NONE.firstError(Map.of(), item)).contains("takes no provider fields");
+                .endsWith("the supported fields are quantity");
+        assertThat(RefundFields.NONE.firstError(Map.of(), item)).contains("accepts no provider fields");
     }
 
     @Test
-    void a_fraction_and_a_null_are_malformed_at_any_provider() {
+    void fractions_and_nulls_are_always_malformed() {
         assertThatThrownBy(() -> error(Map.of("items", List.of(Map.of("quantity", 1.5)))))
                 .hasMessageStartingWith("provider_fields.items[0].quantity must be");
         assertThatThrownBy(() -> error(Collections.singletonMap("store", null)))

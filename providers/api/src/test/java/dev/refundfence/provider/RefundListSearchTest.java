@@ -27,13 +27,13 @@ class RefundListSearchTest {
     private static final Money AMOUNT = new Money(1500, "EUR");
 
     @Test
-    void our_key_finds_ours_among_others_of_the_same_amount() {
+    void key_identifies_refund_among_equal_amounts() {
         assertThat(whole(null, named("re_9", "another's"), named("re_1", OURS.value()), nameless("re_3", 1500)))
                 .isEqualTo(new Succeeded("re_1"));
     }
 
     @Test
-    void the_providers_id_finds_ours_where_no_keys_are_kept() {
+    void provider_id_identifies_refund_without_key() {
         assertThat(whole("re_3", nameless("re_2", 1500), nameless("re_3", 1500)))
                 .isEqualTo(new Succeeded("re_3"));
     }
@@ -46,14 +46,14 @@ class RefundListSearchTest {
     }
 
     @Test
-    void what_is_surely_another_operations_is_not_ours() {
+    void ignores_refund_of_another_operation() {
         assertThat(whole(null)).isInstanceOf(NotFound.class);
         assertThat(whole(null, named("re_9", "another's"))).isInstanceOf(NotFound.class);
         assertThat(whole(null, nameless("re_2", 1400))).isInstanceOf(NotFound.class);
     }
 
     @Test
-    void what_was_made_long_before_ours_was_accepted_is_not_ours() {
+    void ignores_refund_created_long_before_ours() {
         Duration apart = Duration.ofHours(1);
         ListedRefund older = madeAt(ACCEPTED_AT.minus(apart).minusNanos(1), "re_2", 1500);
         ListedRefund perhaps = madeAt(ACCEPTED_AT.minus(apart), "re_3", 1500);
@@ -63,20 +63,20 @@ class RefundListSearchTest {
     }
 
     @Test
-    void a_failed_refund_without_a_reference_is_no_candidate() {
+    void ignores_failed_refund_without_reference() {
         ListedRefund failed =
                 new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"), null, null);
         assertThat(whole(null, failed)).isInstanceOf(NotFound.class);
     }
 
     @Test
-    void two_refunds_under_our_key_are_a_question_for_an_operator() {
+    void two_refunds_with_our_key_are_ambiguous() {
         assertThat(whole(null, named("re_1", OURS.value()), named("re_2", OURS.value())))
                 .isEqualTo(new Ambiguous(List.of("re_1", "re_2")));
     }
 
     @Test
-    void a_part_of_the_list_proves_what_it_shows_and_nothing_else() {
+    void partial_list_cannot_prove_absence() {
         assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(named("re_1", OURS.value()))))
                 .contains(new Succeeded("re_1"));
         assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(nameless("re_2", 1500))))

@@ -50,7 +50,7 @@ class RefundLabelsTest {
     }
 
     @Test
-    void nothing_is_sent_without_its_setting() {
+    void labels_are_sent_only_when_configured() {
         assertThat(sendRequest(account("", ""), FIELDS, 100).sentRequest())
                 .doesNotContain("pay-7", "A-1001")
                 .doesNotContainIgnoringCase("return");
@@ -66,7 +66,7 @@ class RefundLabelsTest {
     }
 
     @Test
-    void two_refunds_of_one_order_with_long_and_odd_texts_are_paid_and_their_webhooks_name_our_key() {
+    void refunds_succeed_with_long_or_unusual_labels() {
         TestAccount account = account("metadata.order", "true");
         String odd = "退\"款\\:/&=\r\n\u2028😀".repeat(60);
 
@@ -87,7 +87,7 @@ class RefundLabelsTest {
     }
 
     @Test
-    void a_stored_request_is_resent_after_the_settings_have_changed_but_not_with_a_text_of_somebody_else() {
+    void stored_request_survives_settings_change_but_not_tampering() {
         List<TestAccount> accounts =
                 List.of(account("", ""), account("metadata.order", "true"), account("operation-key", "false"));
 

@@ -263,7 +263,7 @@ public final class DeskLogins {
             if (rejected.status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
                 throw rejected;
             }
-            LOG.warn("a session of the single sign-on ends: {}", rejected.detail());
+            LOG.warn("ending a single sign-on session: {}", rejected.detail());
             return null;
         }
     }

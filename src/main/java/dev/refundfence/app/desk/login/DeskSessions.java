@@ -120,7 +120,7 @@ public final class DeskSessions implements SessionRepository<Session>, HttpSessi
         try {
             return new DeserializingConverter(DeskSessions.class.getClassLoader()).convert(cipher.decrypt(stored));
         } catch (RuntimeException unreadable) {
-            LOG.warn("a session's attribute is ignored, because it was altered or is of another release");
+            LOG.warn("ignoring a session attribute that was tampered with or written by another version");
             return null;
         }
     }
@@ -195,7 +195,7 @@ public final class DeskSessions implements SessionRepository<Session>, HttpSessi
         try {
             write(() -> repository().save(session));
         } catch (DatabaseFailedException | ProblemException e) {
-            LOG.warn("a session was not saved: {}", e.getMessage());
+            LOG.warn("a session could not be saved: {}", e.getMessage());
         }
     }
 

@@ -126,7 +126,7 @@ public final class Labels {
         return providerRefundId != null && providerRefundId.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
 
-    /** Describes money that has left a payment: {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
+    /** Describes money that has left a payment: {@code €15.00 · Provider refund re_1 · Confirmed}. */
     public static String outflow(Outflow outflow, CurrentUser user) {
         Money amount = outflow.amount();
         return (amount == null ? message("common.amount_unknown") : user.money(amount.minor(), amount.currency()))
@@ -160,7 +160,7 @@ public final class Labels {
     }
 
     /**
-     * The refunds that wait for money in our balance at a provider or in sellers', such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that
+     * The refunds that wait for money in our balance at a provider or in sellers', such as {@code 5 refunds are waiting for €225.00 in funds}. {@code isCapped} says that
      * the query counts at most {@link WaitingRefunds#MAX_PER_GROUP}, so that the real number may be higher.
      */
     public static String lowBalanceText(List<LowBalance> balances, boolean isCapped, CurrentUser user) {

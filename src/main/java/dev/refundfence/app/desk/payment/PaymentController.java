@@ -277,7 +277,7 @@ class PaymentController {
     }
 
     private List<BarPart> barParts(StoredPayment stored, ReviewState reviewState) {
-        Map<String, Long> outside =
+        Map<String, Long> external =
                 balances
                         .externalMoney(
                                 stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
@@ -301,16 +301,16 @@ class PaymentController {
                 parts,
                 "payment.by_others",
                 "others",
-                outside.getOrDefault("refund", 0L) + declaredMinor,
+                external.getOrDefault("refund", 0L) + declaredMinor,
                 minorPerPercent);
-        if (outside.containsKey("transfer")) {
-            addBarPart(parts, "payment.transferred", "transfer", outside.get("transfer"), minorPerPercent);
+        if (external.containsKey("transfer")) {
+            addBarPart(parts, "payment.transferred", "transfer", external.get("transfer"), minorPerPercent);
         }
-        if (outside.containsKey("dispute")) {
-            addBarPart(parts, "payment.lost", "lost", outside.get("dispute"), minorPerPercent);
+        if (external.containsKey("dispute")) {
+            addBarPart(parts, "payment.lost", "lost", external.get("dispute"), minorPerPercent);
         }
-        if (outside.containsKey("unexplained")) {
-            addBarPart(parts, "payment.unexplained", "others", outside.get("unexplained"), minorPerPercent);
+        if (external.containsKey("unexplained")) {
+            addBarPart(parts, "payment.unexplained", "others", external.get("unexplained"), minorPerPercent);
         }
         addBarPart(parts, "payment.left", "left", stored.refundableMinor(), minorPerPercent);
         return parts;

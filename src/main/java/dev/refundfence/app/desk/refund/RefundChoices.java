@@ -23,7 +23,7 @@ import java.util.Map;
 
 /**
  * The decisions about a refund, arranged for its page. For example, the review {@code possible_duplicate} asks what the other money was for,
- * so "Already paid" and "Both are owed" come first. Templates call the public methods.
+ * so {@code already_paid} and {@code both_owed} come first. Templates call the public methods.
  *
  * @param offered the decisions that are possible now, with the answers first
  * @param answers the decisions that answer the page's question, even those that are impossible now

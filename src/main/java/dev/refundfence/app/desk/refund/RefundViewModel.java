@@ -16,7 +16,7 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.rules.BookingRules;
+import dev.refundfence.engine.review.rules.ConfirmSucceededRules;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
@@ -188,9 +188,10 @@ public record RefundViewModel(
                                 : "possible_duplicate|exceeds_refundable");
     }
 
-    /** See {@link BookingRules#provenPayout}. */
+    /** See {@link ConfirmSucceededRules#provenPayout}. */
     public @Nullable Outflow provenPayout() {
-        return BookingRules.provenPayout(unreversedOutflows(OutflowKind.REFUND).toList());
+        return ConfirmSucceededRules.provenPayout(
+                unreversedOutflows(OutflowKind.REFUND).toList());
     }
 
     /** Whether the refund is a possible duplicate only because of money that is not confirmed, so that it is too early to answer. */

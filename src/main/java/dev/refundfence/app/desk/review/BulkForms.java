@@ -22,7 +22,7 @@ import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.Reviews.ProposalSummary;
-import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.ReviewState.Choice;
 import dev.refundfence.engine.review.rules.Subject;
@@ -213,7 +213,7 @@ public final class BulkForms {
     }
 
     private List<Row> undeliveredEventRows(CurrentUser user) {
-        return events.dead(null, MAX_ROWS).stream()
+        return events.undeliverable(null, MAX_ROWS).stream()
                 .map(event -> new Row(
                         event.eventId(),
                         event.operationKey().isEmpty() ? event.eventId() : event.operationKey(),
@@ -231,7 +231,7 @@ public final class BulkForms {
 
     private BulkForm decisionForm(String cause, @Nullable Long batch, CurrentUser user) {
         if (!canBeDecidedInBulk(cause)) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
+            throw new ProblemException(RequestProblem.NOT_FOUND, "these items cannot be decided in bulk");
         }
         Map<Subject, ReviewState> reviewStates = service.reviewStates(inboxEntries(cause, batch));
         // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
@@ -327,7 +327,7 @@ public final class BulkForms {
     /**
      * The sum of the refund's external money, and then its parts, the largest outflow first. Empty if none is confirmed.
      *
-     * @param withShortfall whether to add what "Already paid" would leave unpaid
+     * @param withShortfall whether to add the amount that the decision {@code already_paid} would leave unrefunded
      */
     private static List<String> externalMoney(
             OpenReview item, ReviewState state, boolean withShortfall, CurrentUser user) {
@@ -438,9 +438,9 @@ public final class BulkForms {
 
     /** Whether the payment has other money that matters for the decision, and that the row does not list. */
     private static boolean hasUnlistedMoney(OpenReview item, ReviewState state, List<String> moneyLines) {
-        OtherMoney other = state.otherMoney();
+        OtherRefundTotals other = state.otherRefundTotals();
         if (moneyLines.isEmpty()) {
-            return !other.equals(OtherMoney.NONE);
+            return !other.equals(OtherRefundTotals.NONE);
         }
         OutflowEntry payout = state.wrongAmountPayout();
         if (payout != null) {

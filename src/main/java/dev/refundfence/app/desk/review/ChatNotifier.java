@@ -5,7 +5,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.app.desk.page.TestAccounts;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.report.AnnouncedEntries;
+import dev.refundfence.engine.report.ChatNotificationState;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.io.IOException;
@@ -48,7 +48,7 @@ class ChatNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(ChatNotifier.class);
 
     private final Supplier<Map<String, Long>> inbox;
-    private final AnnouncedEntries announced;
+    private final ChatNotificationState announced;
     private final String webhook;
     private final String deskUrl;
     private final String testAccounts;
@@ -61,7 +61,7 @@ class ChatNotifier {
     ChatNotifier(Inbox inbox, Transactions transactions, RefundsProperties properties, TestAccounts testAccounts) {
         this(
                 inbox::sizesByIdentity,
-                new AnnouncedEntries(transactions),
+                new ChatNotificationState(transactions),
                 properties.desk().chatWebhook(),
                 properties.desk().url(),
                 testAccounts.label());
@@ -69,7 +69,7 @@ class ChatNotifier {
 
     ChatNotifier(
             Supplier<Map<String, Long>> inbox,
-            AnnouncedEntries announced,
+            ChatNotificationState announced,
             String webhook,
             String deskUrl,
             String testAccounts) {
@@ -88,14 +88,14 @@ class ChatNotifier {
         try {
             announceNewEntries();
         } catch (DatabaseFailedException | CommitUnknownException unavailable) {
-            LOG.warn("The inbox could not be compared with what the chat knows: {}", unavailable.getMessage());
+            LOG.warn("Could not check the inbox for new chat notifications: {}", unavailable.getMessage());
         } finally {
             round.unlock();
         }
     }
 
     private void announceNewEntries() {
-        AnnouncedEntries.Announced known = announced.read();
+        ChatNotificationState.Announced known = announced.read();
         if (known.isQuiet()) {
             roundsOfGrowth = 0;
             return;
@@ -116,7 +116,7 @@ class ChatNotifier {
         if (isGrowing && roundsOfGrowth < MAX_ROUNDS_OF_GROWTH) {
             return;
         }
-        OptionalLong notice = announced.beginNotice(known, QUIET);
+        OptionalLong notice = announced.startNotification(known, QUIET);
         String text = message("inbox.chat", added, entries.size(), deskUrl);
         if (notice.isPresent() && post(testAccounts.isEmpty() ? text : text + " (" + testAccounts + ")")) {
             announced.save(notice.getAsLong(), entries);
@@ -145,10 +145,10 @@ class ChatNotifier {
             if (status / 100 == 2) {
                 return true;
             }
-            LOG.warn("The chat has rejected a notice with HTTP {}, will retry", status);
+            LOG.warn("The chat webhook rejected a notification with HTTP {}, will retry", status);
         } catch (IOException failure) {
             LOG.warn(
-                    "The chat has not answered ({}), will retry",
+                    "The chat webhook did not respond ({}), will retry",
                     failure.getClass().getSimpleName());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

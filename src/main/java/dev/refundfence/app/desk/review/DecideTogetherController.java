@@ -200,7 +200,7 @@ class DecideTogetherController {
                     state.version().equals(seenVersion)
                             ? OperatorProblem.BULK_NOT_SUPPORTED
                             : OperatorProblem.REVIEW_CHANGED,
-                    "the provider has not confirmed another amount for this refund: decide it by itself");
+                    "the provider has not confirmed a different amount for this refund; review it individually");
         }
         Money paid = Objects.requireNonNull(payout.outflow().amount());
         return new ResolutionBody(
@@ -255,14 +255,14 @@ class DecideTogetherController {
                     workList.markHandled(selectedIds(form), user.name(), reason);
                 case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
-                    events.retryDeadEvents(
+                    events.retryUndeliverable(
                             form.parseSelected(Pattern.compile(".{1,64}")).stream()
                                     .map(MatchResult::group)
                                     .toList(),
                             user.name(),
                             reason);
             };
-            LOG.info("{} of {} were cleared", done, cause);
+            LOG.info("{} inbox entries of type {} were cleared", done, cause);
             int skipped = form.selected().size() - done;
             Notice.flashSuccess(
                     redirect,

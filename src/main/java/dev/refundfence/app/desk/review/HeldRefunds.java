@@ -6,7 +6,7 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ class HeldRefunds {
             Map<String, Object> sentFields,
             @Nullable String requestedBy,
             StoredPayment stored,
-            OtherMoney other,
+            OtherRefundTotals other,
             ShownProposal seen) {
 
         boolean isRequestedBy(CurrentUser user) {
@@ -87,7 +87,7 @@ class HeldRefunds {
                         held.request().sentFields(),
                         held.requestedBy(),
                         held.payment(),
-                        state.otherMoney(),
+                        state.otherRefundTotals(),
                         new ShownProposal(
                                 refund.caller(),
                                 refund.operationKey(),

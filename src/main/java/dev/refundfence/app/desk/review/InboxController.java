@@ -13,12 +13,12 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.report.RefundsOfDay;
+import dev.refundfence.engine.report.DailyRefundTotals;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.report.WorkList.Total;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.OtherRefundTotals;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ public class InboxController {
     private final HeldRefunds heldRefunds;
     private final MenuCount menuCount;
     private final LineSearch lines;
-    private final RefundsOfDay refundsOfDay;
+    private final DailyRefundTotals refundsOfDay;
 
     InboxController(
             Inbox inbox,
@@ -60,7 +60,7 @@ public class InboxController {
         this.reviews = reviews;
         this.heldRefunds = heldRefunds;
         this.menuCount = menuCount;
-        this.refundsOfDay = new RefundsOfDay(workList.transactions());
+        this.refundsOfDay = new DailyRefundTotals(workList.transactions());
     }
 
     /**
@@ -130,7 +130,7 @@ public class InboxController {
         List<HeldRefund> requestedByOthers =
                 waiting.stream().filter(refund -> !refund.isRequestedBy(user)).toList();
         List<HeldRefund> withoutWarning = requestedByOthers.stream()
-                .filter(refund -> refund.other().equals(OtherMoney.NONE))
+                .filter(refund -> refund.other().equals(OtherRefundTotals.NONE))
                 .toList();
         model.addAttribute("waiting", waiting)
                 .addAttribute("others", requestedByOthers)

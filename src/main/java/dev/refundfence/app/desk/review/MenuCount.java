@@ -28,7 +28,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
  * who see the same callers, and anew after a form was sent. Error pages have no count. Thread-safe.
  */
 @Component
-public final class MenuCount implements HandlerInterceptor, WebMvcConfigurer {
+final class MenuCount implements HandlerInterceptor, WebMvcConfigurer {
 
     static final Duration MAX_AGE = Duration.ofSeconds(15);
 

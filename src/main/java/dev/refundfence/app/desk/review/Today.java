@@ -3,9 +3,9 @@ package dev.refundfence.app.desk.review;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DayRange;
 import dev.refundfence.app.desk.page.ListFilters;
-import dev.refundfence.engine.report.RefundsOfDay;
-import dev.refundfence.engine.report.RefundsOfDay.Outcome;
-import dev.refundfence.engine.report.RefundsOfDay.Sum;
+import dev.refundfence.engine.report.DailyRefundTotals;
+import dev.refundfence.engine.report.DailyRefundTotals.Outcome;
+import dev.refundfence.engine.report.DailyRefundTotals.Sum;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -33,7 +33,7 @@ final class Today {
     private final boolean isCapped;
     private final List<Sum> sums;
 
-    Today(RefundsOfDay refunds, CurrentUser user) {
+    Today(DailyRefundTotals refunds, CurrentUser user) {
         LocalDate date = LocalDate.ofInstant(user.now(), user.zone());
         this.user = user;
         this.day = new DayRange(date, date, user.zone());
@@ -42,7 +42,7 @@ final class Today {
         // Not always 24, because of daylight saving time.
         this.hours = Duration.between(start, end).toHours();
         List<Sum> all = refunds.sums(start, end);
-        this.isCapped = count(all, any -> true) >= RefundsOfDay.MAX_COUNTED;
+        this.isCapped = count(all, any -> true) >= DailyRefundTotals.MAX_COUNTED;
         this.sums = all.stream().filter(sum -> SHOWN.contains(sum.outcome())).toList();
     }
 

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists our undelivered events (webhooks to callers), and retries those whose delivery was given up (dead events). */
+/** Lists undelivered events (our webhooks to callers), and retries the undeliverable ones. */
 @RestController
 @RequestMapping(path = "/operator/v1/events", produces = MediaType.APPLICATION_JSON_VALUE)
 class EventsController {
@@ -42,13 +42,19 @@ class EventsController {
         WAITING
     }
 
-    /** {@code passedOver} counts the ids that were skipped, because the event is unknown or not dead. */
+    /**
+     * The result of a retry request.
+     *
+     * @param redriven The number of events that were scheduled for delivery again.
+     * @param passedOver The number of IDs that were skipped, because the event does not exist or is not in the {@code dead} state.
+     */
     record Redriven(int redriven, int passedOver) {}
 
     /**
-     * Lists the events that are not delivered (see docs/how-to/events.md).
+     * Lists the events that have not been delivered (see docs/how-to/events.md).
      *
-     * @param state Either {@code dead} (retries have run out; the longest dead first) or {@code waiting} (the next one due first).
+     * @param state Either {@code dead} (undeliverable after all retries, oldest first) or {@code waiting} (still being retried, next due
+     *     first).
      */
     @GetMapping
     @PreAuthorize("hasRole('VIEWER')")
@@ -56,20 +62,20 @@ class EventsController {
             @RequestParam(defaultValue = "dead") State state, @Valid @ParameterObject PageQuery query) {
         int pageSize = query.size();
         List<UndeliveredEvent> items = switch (state) {
-            case DEAD -> events.dead(query.after(PageCursor::parse), pageSize);
+            case DEAD -> events.undeliverable(query.after(PageCursor::parse), pageSize);
             case WAITING -> events.waiting(query.after(PageCursor::parse), pageSize);
         };
         return OperatorPage.of(items, pageSize, last -> cursorOf(last).text());
     }
 
-    /** Retries the delivery of dead events, whose retries had run out. Ids that are unknown or not dead are skipped. */
+    /** Retries undeliverable events. IDs that are unknown or not in the {@code dead} state are skipped. */
     @PostMapping("/redrive")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     Redriven redriveEvents(@RequestBody RedriveBody body, Principal operator) {
         List<String> wanted = body.validEventIds();
-        int redriven =
-                events.retryDeadEvents(wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
-        LOG.info("{} of {} events were redriven", redriven, wanted.size());
+        int redriven = events.retryUndeliverable(
+                wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
+        LOG.info("{} of {} undeliverable events were scheduled for delivery again", redriven, wanted.size());
         return new Redriven(redriven, wanted.size() - redriven);
     }
 
@@ -79,10 +85,10 @@ class EventsController {
     }
 
     /**
-     * The events to deliver again after their retries ran out, and the reason.
+     * A request to retry undeliverable events.
      *
-     * @param eventIds The ids of 1 to 500 events.
-     * @param reason Why, in at most 500 characters.
+     * @param eventIds The IDs of 1 to 500 events.
+     * @param reason The reason for the retry, up to 500 characters.
      */
     record RedriveBody(
             @Nullable List<@Nullable String> eventIds,
@@ -92,7 +98,7 @@ class EventsController {
 
         List<String> validEventIds() {
             if (eventIds == null || eventIds.isEmpty() || eventIds.size() > MAX_EVENTS) {
-                throw StrictJson.invalid("event_ids must be 1 to " + MAX_EVENTS + " ids of events");
+                throw StrictJson.invalid("event_ids must contain 1 to " + MAX_EVENTS + " event IDs");
             }
             // A null id is skipped like any unknown id.
             return eventIds.stream().filter(Objects::nonNull).toList();

@@ -29,16 +29,15 @@ class LowBalancesController {
     }
 
     /**
-     * The report of a top-up, after which the waiting refunds are sent again.
+     * A report that you have added funds at the provider. The waiting refunds are then sent again.
      *
-     * @param reason Why, in at most 500 characters, such as the reference of the bank transfer.
+     * @param reason A note of up to 500 characters, such as the reference of the bank transfer.
      */
     record TopUpBody(@Nullable String reason) {}
 
     /**
-     * Lists the refunds that wait for a top-up of our balance at their provider, or of a seller's, summed by provider, currency and
-     * seller (see
-     * docs/how-to/operate.md).
+     * Lists the totals of refunds that are waiting because your balance or a seller's balance at the provider is too low. Totals are
+     * grouped by provider, currency and seller (see docs/how-to/operate.md).
      */
     @GetMapping
     @PreAuthorize("hasRole('VIEWER')")
@@ -47,8 +46,8 @@ class LowBalancesController {
     }
 
     /**
-     * Reports a top-up of the balance at a provider. Returns the sums of the refunds that waited for it, which are now sent in the
-     * background.
+     * Reports that you have added funds at a provider. The refunds that were waiting for funds are sent in the background, and the response
+     * lists their totals.
      */
     @PostMapping("/{provider}/topped-up")
     @PreAuthorize("hasRole('APPROVER')")

@@ -49,7 +49,7 @@ import org.springframework.security.web.authentication.logout.LogoutFilter;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Authentication for {@code /operator/v1}. Each handler names the roles that it needs. */
+/** Authentication for {@code /operator/v1}. Each handler declares the roles that it needs. */
 @Configuration(proxyBeanMethods = false)
 @Import({ProviderService.class, RecoveryService.class, WebConfiguration.class})
 class OperatorApiConfiguration implements WebMvcConfigurer {
@@ -104,12 +104,14 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .access(rules.forOperators()))
                 .httpBasic(basic -> basic.authenticationDetailsSource(RequestSecurityChecks::remoteIp)
                         .authenticationEntryPoint(OperatorApiConfiguration::rejectLogin))
-                .exceptionHandling(rejections -> rejections
-                        .authenticationEntryPoint(OperatorApiConfiguration::rejectLogin)
-                        .accessDeniedHandler((request, response, rejected) -> ProblemWriter.write(
-                                response,
-                                OperatorProblem.ROLE_MISSING.toProblem(
-                                        "your account lacks the role for this; ask an operator who has it"))))
+                .exceptionHandling(
+                        rejections -> rejections
+                                .authenticationEntryPoint(OperatorApiConfiguration::rejectLogin)
+                                .accessDeniedHandler(
+                                        (request, response, rejected) -> ProblemWriter.write(
+                                                response,
+                                                OperatorProblem.ROLE_MISSING.toProblem(
+                                                        "your account does not have the required role; ask an operator who has that role"))))
                 .build();
     }
 
@@ -126,7 +128,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             ProblemWriter.write(
                     response,
                     RequestProblem.DATABASE_UNAVAILABLE.toProblem(
-                            "nothing was done, because the token's roles could not be checked; send the same request again"));
+                            "the request was not processed, because the token's roles could not be checked; retry the same request"));
         }
     }
 
@@ -138,13 +140,13 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             ProblemWriter.write(
                     response,
                     OperatorProblem.TOO_MANY_LOGINS.toProblem(
-                            "too many logins failed or are waiting; try again after Retry-After seconds"));
+                            "too many login attempts; retry after the delay in the Retry-After header"));
         } else {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
             ProblemWriter.write(
                     response,
                     OperatorProblem.CREDENTIALS_INVALID.toProblem(
-                            "give an operator's name and password, or a token of the single sign-on"));
+                            "provide a valid operator username and password, or a single sign-on access token"));
         }
     }
 

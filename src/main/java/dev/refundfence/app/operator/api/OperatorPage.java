@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One page of a list.
  *
- * @param nextCursor Pass it as {@code cursor} to get the next page. The last page has none.
+ * @param nextCursor Pass this value as {@code cursor} to get the next page. The last page has no cursor.
  */
 record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
 

@@ -8,10 +8,10 @@ import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which page of a list is wanted.
+ * The pagination parameters of a list.
  *
- * @param limit The size of the page, from 1 to 500. The default is 50.
- * @param cursor The {@code next_cursor} of the page before.
+ * @param limit The page size, from 1 to 500. Defaults to 50.
+ * @param cursor The {@code next_cursor} from the previous page.
  */
 record PageQuery(
         @Range(min = 1, max = Reviews.MAX_PAGE_SIZE, message = "must be from {min} to {max}") @Nullable
@@ -29,7 +29,7 @@ record PageQuery(
             return cursor == null ? null : parser.apply(cursor);
         } catch (IllegalArgumentException unreadable) {
             throw new ProblemException(
-                    RequestProblem.PARAMETER_INVALID, "cursor must be the next_cursor of the page before");
+                    RequestProblem.PARAMETER_INVALID, "cursor must be the next_cursor from the previous page");
         }
     }
 }

@@ -11,8 +11,8 @@ import dev.refundfence.core.PaymentIds;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalContent;
-import dev.refundfence.engine.report.PersonalContent.ErasureResult;
+import dev.refundfence.engine.report.PersonalDataEraser;
+import dev.refundfence.engine.report.PersonalDataEraser.ErasureResult;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.Created;
@@ -35,20 +35,20 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows operators the money paid back from a payment and the open questions about it, takes their decisions, and erases personal data. */
+/** The operator API for payments: shows a payment's refunds, chargebacks and open cases, accepts decisions, and erases personal data. */
 @RestController
 @RequestMapping(path = "/operator/v1/payments/{caller}/{paymentId}", produces = MediaType.APPLICATION_JSON_VALUE)
 class PaymentReviewController {
 
     private final PaymentQueries payments;
     private final ReviewService service;
-    private final PersonalContent personalContent;
+    private final PersonalDataEraser personalContent;
     private final Set<String> callers;
 
     PaymentReviewController(
             PaymentQueries payments,
             ReviewService service,
-            PersonalContent personalContent,
+            PersonalDataEraser personalContent,
             RefundsProperties properties) {
         this.callers = properties.callers().keySet();
         this.payments = payments;
@@ -56,17 +56,25 @@ class PaymentReviewController {
         this.personalContent = personalContent;
     }
 
-    /** {@code resolutions}: the operators' decisions about the payment itself rather than one of its refunds, the oldest first. */
+    /**
+     * A payment, with the information that an operator needs to make a decision.
+     *
+     * @param resolutions Operators' decisions about the payment itself, oldest first. Decisions about its refunds are not included.
+     */
     record PaymentResponse(
             Balance payment,
             List<RefundDetails.ResolutionRow> resolutions,
             @JsonUnwrapped ReviewStateResponse reviewState) {}
 
     /**
-     * A payment's amounts in minor units. Reserved: unfinished refunds. Outside: paid back other than by our refunds, such as chargebacks.
-     * Excess: by how much reserved, refunded and outside together exceed the captured amount. Seller: on whose account at the provider the
-     * payment was made; null for the merchant's own. Second payment id: the caller's own id, if the payment got it later.
-     * Provider limit: the most that the provider can refund in total, if that is less than it captured.
+     * A payment and its balance. Amounts are in minor units.
+     *
+     * @param secondPaymentId The caller's own ID, if the payment was first stored under another ID.
+     * @param seller The seller account that holds the payment. Null for a payment on your own account.
+     * @param reservedMinor The total of the payment's open refunds.
+     * @param externalMinor The total that the customer received outside this service, such as chargebacks.
+     * @param excessMinor The amount by which the reserved, refunded and external amounts together exceed the captured amount.
+     * @param providerLimitMinor The maximum total that the provider can refund, if that is less than the captured amount.
      */
     record Balance(
             String caller,
@@ -106,22 +114,21 @@ class PaymentReviewController {
         }
     }
 
-    /** Shows a payment with its balance, and the operators' decisions about the payment itself. */
+    /** Retrieves a payment with its balance and the operators' decisions about it. */
     @GetMapping
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
         Subject.OfPayment payment = parsePaymentKey(caller, paymentId);
-        // A decision is rejected unless it quotes the current version. So read the version first: one that is newer
-        // than
-        // the details would let an operator decide on a change that they have not seen.
+        // Read the version before the details. A decision must include the current version, so a version that is newer
+        // than the details would let an operator decide without having seen the latest change.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(payment));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(caller, payment.paymentId()), "payments are never deleted");
         return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), reviewState);
     }
 
-    /** Submits an operator's decision about a payment, such as recording a bank transfer. It may need a second operator's approval. */
+    /** Submits an operator's decision about a payment, such as recording a manual payout. It may need a second operator's approval. */
     @PostMapping("/resolutions")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
@@ -138,18 +145,22 @@ class PaymentReviewController {
     }
 
     /**
-     * The request for an erasure.
+     * A request to erase a payment's personal data.
      *
-     * @param reason Why, in at most 500 characters. It goes into the audit log, so name a ticket and not the person.
+     * @param reason The reason, up to 500 characters. It is stored in the audit log, so refer to a ticket instead of naming the customer.
      */
     record ErasureBody(@Nullable String reason) {}
 
-    /** {@code erasedRows}: how many database rows still held personal text, which is now erased. */
+    /**
+     * The result of erasing a payment's personal data.
+     *
+     * @param erasedRows The number of database rows from which personal data was erased.
+     */
     record Erasure(int erasedRows) {}
 
     /**
-     * Erases the reasons, metadata, provider fields, providers' responses, operators' notes and uploaded lines of a payment. Amounts, ids and keys stay. It
-     * cannot be undone, and is safe to repeat.
+     * Erases a payment's reasons, metadata, provider fields, provider responses, operator notes and uploaded lines. Amounts, IDs and keys
+     * are kept. The request cannot be undone, and is safe to retry.
      */
     @PostMapping("/erase")
     @PreAuthorize("hasRole('APPROVER')")
@@ -164,19 +175,19 @@ class PaymentReviewController {
                 payment.caller().value(), payment.paymentId(), operator.getName(), reason)) {
             case ErasureResult.Erased(int rows) -> new Erasure(rows);
             case ErasureResult.UnknownPayment() ->
-                throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
+                throw new ProblemException(RequestProblem.NOT_FOUND, "no such payment");
             case ErasureResult.InUse() ->
                 throw new ProblemException(
                         OperatorProblem.PAYMENT_IN_USE,
-                        "nothing was erased: the payment has an open refund, case, dispute or proposal, an unpaid refund that"
-                                + " nobody has handled, or a line that waits in a batch; finish that, and erase again");
+                        "nothing was erased: the payment has an open refund, case, dispute or proposal, an unpaid refund that has"
+                                + " not been handled, or a line waiting in a batch. Resolve it, then try again");
         };
     }
 
-    // The database ignores trailing blanks, so an unvalidated id could match another payment.
+    // The database ignores trailing spaces, so an unvalidated ID could match another payment.
     private Subject.OfPayment parsePaymentKey(String caller, String paymentId) {
         if (!Caller.isValid(caller) || !PaymentIds.isValid(paymentId)) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
+            throw new ProblemException(RequestProblem.NOT_FOUND, "no such payment");
         }
         return new Subject.OfPayment(new Caller(caller), payments.storedId(caller, paymentId));
     }

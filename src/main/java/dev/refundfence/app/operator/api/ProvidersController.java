@@ -33,11 +33,14 @@ class ProvidersController {
     }
 
     /**
-     * A provider's controls. {@code account} comes from this instance's configuration; null if the provider is no longer configured.
-     * {@code changedBy} and {@code changedAt} say who last paused or
-     * resumed sends, or else who set the first rate limit, and when. {@code loweredRequestsPerSecond} is the rate that applies while the
-     * provider's 429s keep it below the limit; else null. {@code breakerOpenedAt} is since when first sends wait because several in a row
-     * got no answer; null if they do not.
+     * A provider's pause state and rate limit.
+     *
+     * @param loweredRequestsPerSecond The reduced rate that applies while the provider responds with HTTP 429. Otherwise null.
+     * @param breakerOpenedAt When the circuit breaker opened because several sends in a row got no response. New refunds wait while it is
+     *     open. Null if it is closed.
+     * @param account The configured account. Null if the provider is no longer configured.
+     * @param changedBy Who last paused or resumed sending. If nobody has, who set the first rate limit.
+     * @param changedAt When {@code changed_by} made that change.
      */
     record ControlsResponse(
             String provider,
@@ -51,7 +54,7 @@ class ProvidersController {
             @Nullable String changedBy,
             @Nullable Instant changedAt) {}
 
-    /** Shows whether sends to a provider are paused, and its rate limit. */
+    /** Retrieves a provider's pause state and rate limit. */
     @GetMapping
     @PreAuthorize("hasRole('VIEWER')")
     ControlsResponse getProviderControls(@PathVariable String provider) {
@@ -59,8 +62,8 @@ class ProvidersController {
     }
 
     /**
-     * Pauses or resumes sends to a provider, or sets its rate limit (see docs/how-to/operate.md). A reviewer may only
-     * pause.
+     * Pauses or resumes sending refunds to a provider, or sets its rate limit (see docs/how-to/operate.md). Reviewers can only pause; other
+     * changes require an approver.
      */
     @PutMapping
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
@@ -76,7 +79,8 @@ class ProvidersController {
                 operator.getAuthorities().stream().anyMatch(role -> "ROLE_APPROVER".equals(role.getAuthority()));
         if (!approves && !body.isOnlyPause()) {
             throw new ProblemException(
-                    OperatorProblem.ROLE_MISSING, "a reviewer may pause; an approver resumes and sets rate limits");
+                    OperatorProblem.ROLE_MISSING,
+                    "reviewers can only pause; resuming or changing the rate limit requires the approver role");
         }
     }
 

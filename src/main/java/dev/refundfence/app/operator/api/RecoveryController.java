@@ -31,7 +31,7 @@ class RecoveryController {
     /**
      * A request to start recovery mode.
      *
-     * @param reason Why, in at most 500 characters.
+     * @param reason The reason, up to 500 characters.
      */
     record StartRecoveryBody(@Nullable String reason) {}
 
@@ -40,7 +40,7 @@ class RecoveryController {
      *
      * @param outcome With {@code nothing_lost}, sending resumes. With {@code data_lost}, all providers and batches are paused, and open
      *     refunds that their provider has not accepted move to review.
-     * @param reason Why, in at most 500 characters.
+     * @param reason The reason, up to 500 characters.
      */
     record EndRecoveryBody(
             @Nullable String outcome, @Nullable String reason) {}
@@ -49,13 +49,14 @@ class RecoveryController {
      * The status of recovery mode.
      *
      * @param active Whether recovery mode is on.
-     * @param cause Why it is on: {@code operator}, {@code server_changed}, {@code commit_missing} or {@code result_missing}. The last two
-     *     prove that data was lost. Null if it is off.
+     * @param cause Why recovery mode is on: {@code operator}, {@code server_changed}, {@code commit_missing} or {@code result_missing}. The
+     *     last two prove that data was lost. Null if recovery mode is off.
      * @param message The status and the next step, in English.
-     * @param detail The evidence for the cause, or the operator's reason. Null if there is none, or if you are limited to some callers.
-     * @param since When it was turned on. Null if it is off.
-     * @param lastDataLossAt When an approver last ended it with {@code data_lost}. Null if that has never happened.
-     * @param refundsMovedToReview Only in the response to ending recovery mode.
+     * @param detail The evidence for the cause, or the operator's reason. Null if there is none, or if your account is limited to certain
+     *     callers.
+     * @param since When recovery mode started. Null if it is off.
+     * @param lastDataLossAt When an approver last ended recovery mode with {@code data_lost}. Null if that has never happened.
+     * @param refundsMovedToReview The number of refunds that were moved to review. Returned only when you end recovery mode.
      */
     record RecoveryResponse(
             boolean active,
@@ -74,7 +75,9 @@ class RecoveryController {
         return readStatus(null);
     }
 
-    /** Starts recovery mode, for a loss of data that the checks cannot detect. No refunds are sent until it ends. */
+    /**
+     * Starts recovery mode. Use this after data loss that the automatic checks cannot detect. No refunds are sent until recovery mode ends.
+     */
     @PostMapping("/start")
     @PreAuthorize("hasRole('APPROVER')")
     RecoveryResponse startRecovery(@RequestBody StartRecoveryBody body, Principal operator) {
@@ -100,7 +103,7 @@ class RecoveryController {
                 true,
                 cause.word(),
                 RecoveryMonitor.explain(cause),
-                // The detail may name a refund of any caller.
+                // The detail may identify a refund of any caller.
                 CallerAccessInterceptor.isOperatorLimitedToSomeCallers() ? null : status.detail(),
                 status.changedAt(),
                 status.lastDataLossAt(),

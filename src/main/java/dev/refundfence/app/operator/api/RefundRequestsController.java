@@ -27,20 +27,21 @@ class RefundRequestsController {
     }
 
     /**
-     * The refund that an operator asks for.
+     * An operator's refund request.
      *
-     * @param dryRun If true, nothing is stored and the response is a preview. It is required, so that a forgotten field
-     *     never turns a preview into a request.
+     * @param dryRun If true, nothing is stored and the response is a preview. This field is required, so that omitting it by mistake cannot
+     *     create a refund.
      * @param caller The caller that owns the payment.
-     * @param operationKey The refund's idempotency key. It is in the same namespace as the keys that the caller itself uses.
-     * @param paymentId The caller's id of the payment.
-     * @param amountMinor The amount to refund. It is required, unless {@code all} is true.
-     * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. A dry run does not ask the provider.
-     * @param seenRefundableMinor Optional. The refundable balance that you have seen. If it is another, the request is rejected.
-     *     Without it, a refund always waits for an approval if money has left its payment or is reserved.
+     * @param operationKey The refund's idempotency key. It shares a namespace with the caller's own keys.
+     * @param paymentId The caller's ID for the payment.
+     * @param amountMinor The amount to refund. Required unless {@code all} is true.
+     * @param all Set to true, instead of providing {@code amount_minor}, to refund the entire refundable balance. A dry run does not check
+     *     the balance with the provider.
+     * @param seenRefundableMinor Optional. The refundable balance that you last saw. If the current balance differs, the request is
+     *     rejected. If you omit this field and part of the payment is already refunded or reserved, the refund always needs approval.
      * @param currency The payment's currency.
-     * @param reason Optional. A text for the approver.
-     * @param providerFields Optional. Fields for the payment's provider, such as Stripe's {@code reverse_transfer}.
+     * @param reason Optional. A note for the approver.
+     * @param providerFields Optional. Provider-specific fields, such as Stripe's {@code reverse_transfer}.
      */
     record OperatorRefundBody(
             boolean dryRun,
@@ -55,8 +56,8 @@ class RefundRequestsController {
             @Nullable Map<String, Object> providerFields) {}
 
     /**
-     * Asks for a refund in a caller's name. It is sent only after another operator has approved it, unless it is within the limits for
-     * acting alone. For many refunds, upload a batch at the desk.
+     * Requests a refund on behalf of a caller. The refund is sent only after another operator approves it, unless it is within the limits
+     * that need no second approval. To request many refunds, upload a batch in the desk.
      */
     @PostMapping("/refunds")
     @PreAuthorize("hasRole('REVIEWER')")
@@ -64,7 +65,7 @@ class RefundRequestsController {
     RefundRequestService.RequestResult requestRefund(@RequestBody OperatorRefundBody body, Principal operator) {
         boolean all = Boolean.TRUE.equals(body.all());
         if (body.amountMinor() == null && !all) {
-            throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");
+            throw StrictJson.invalid("amount_minor is missing: provide the amount, or set all to true");
         }
         var line = new RefundRequestService.OperatorRefund(
                 body.caller(),

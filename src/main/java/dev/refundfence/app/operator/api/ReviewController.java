@@ -74,10 +74,10 @@ class ReviewController {
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
 
     /**
-     * A refund with its history, and the facts that an operator decides on.
+     * A refund with its history and the information that an operator needs to make a decision.
      *
-     * @param sentFields What its request has for the provider, which an approval covers: the provider fields, and any metadata that is sent
-     *     as {@code metadata.NAME}.
+     * @param sentFields The request's fields that are sent to the provider: the provider fields, and any metadata that is sent, as
+     *     {@code metadata.NAME}. An approval covers these values.
      */
     record RefundResponse(
             @JsonUnwrapped RefundDetails details,
@@ -85,21 +85,21 @@ class ReviewController {
             @JsonUnwrapped ReviewStateResponse reviewState) {}
 
     /**
-     * A successful cancel.
+     * The result of a successful cancellation.
      *
-     * @param operationKey The key that is cancelled.
+     * @param operationKey The cancelled operation key.
      * @param state Always {@code cancelled}.
-     * @param refund The refund under this key. Null for a line that its batch had not submitted yet.
+     * @param refund The refund with this key. Null for a batch line that had not been submitted yet.
      */
     record CancelResponse(String operationKey, String state, RefundDetails.@Nullable Refund refund) {}
 
     record Dismissed(int dismissed) {}
 
     /**
-     * Lists the refunds and payments that wait for an operator's decision, the longest waiting first.
+     * Lists the refunds and payments that need an operator's decision, longest waiting first.
      *
-     * @param reason Only reviews with this reason. Refunds that are held for approval have {@code held_approval}.
-     * @param provider Only reviews at this provider.
+     * @param reason Only return reviews with this reason. Use {@code held_approval} for refunds that are awaiting approval.
+     * @param provider Only return reviews for this provider.
      */
     @GetMapping("/reviews")
     @PreAuthorize("hasRole('VIEWER')")
@@ -110,9 +110,8 @@ class ReviewController {
             @Valid @ParameterObject PageQuery query) {
         int pageSize = query.size();
         PageCursor after = query.after(PageCursor::parse);
-        // A decision is rejected unless it quotes the item's current version. So read the versions first and the list
-        // again afterwards: a version newer than the listed facts would let an operator decide on a change that they
-        // have not seen.
+        // Read the versions first, and then the list again. A decision must include the current version, so a version
+        // that is newer than the list would let an operator decide without having seen the latest change.
         Map<Subject, ReviewState> states =
                 new HashMap<>(service.reviewStates(workList.awaitingDecision(reason, provider, after, pageSize)));
         OperatorPage<OpenReview> page = OperatorPage.of(
@@ -129,15 +128,14 @@ class ReviewController {
         return new OperatorPage<>(items, page.nextCursor());
     }
 
-    /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */
+    /** Retrieves a refund with its full history. Provider payloads are truncated to 4,000 characters. */
     @GetMapping("/refunds/{caller}/{operationKey}")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
-        // A decision is rejected unless it quotes the current version. So read the version first: one that is newer
-        // than
-        // the details would let an operator decide on a change that they have not seen.
+        // Read the version before the details. A decision must include the current version, so a version that is newer
+        // than the details would let an operator decide without having seen the latest change.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(
@@ -145,8 +143,8 @@ class ReviewController {
     }
 
     /**
-     * Cancels a refund that cannot have been paid, whoever requested it. If a batch lists the key, its line is withdrawn. Safe to repeat.
-     * Like every POST here, it needs {@code Content-Type: application/json}, although it has no fields.
+     * Cancels any caller's or operator's refund, provided that it cannot have been paid yet. If the key belongs to a line in a batch, that
+     * line is cancelled. The request is safe to retry. It has no fields, but requires {@code Content-Type: application/json}.
      */
     @PostMapping("/refunds/{caller}/{operationKey}/cancel")
     @PreAuthorize("hasRole('REVIEWER')")
@@ -157,18 +155,21 @@ class ReviewController {
             case CancellationResult.Cancelled cancelled -> toCancelResponse(key);
             case CancellationResult.CancelledBeforeRequest withdrawnLine -> toCancelResponse(key);
             case CancellationResult.AlreadySent begun ->
-                throw new ProblemException(OperatorProblem.ALREADY_SENT, "the provider may have paid this refund");
+                throw new ProblemException(
+                        OperatorProblem.ALREADY_SENT,
+                        "the refund cannot be cancelled, because the provider" + " may have paid it");
             case CancellationResult.Closed closed ->
                 throw new ProblemException(
                         OperatorProblem.ALREADY_CLOSED,
-                        "the refund has ended as " + closed.status().state().word());
+                        "the refund is already in the final state "
+                                + closed.status().state().word());
             case CancellationResult.InProgress busy ->
                 throw new ProblemException(
                         OperatorProblem.IN_PROGRESS,
-                        "a worker is processing the refund, or a report says that it was paid",
+                        "the refund is being processed, or has been reported as paid; retry later",
                         busy.retryAfter());
             case CancellationResult.NotFound unknown ->
-                throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
+                throw new ProblemException(RequestProblem.NOT_FOUND, "no such refund: " + key);
         };
     }
 
@@ -179,8 +180,8 @@ class ReviewController {
     }
 
     /**
-     * Lists the orphans: what providers have reported that belongs to no payment of ours. A page may be short
-     * and still have a {@code next_cursor}.
+     * Lists unmatched provider events (orphans): events that do not belong to any known payment. A page may be short even though more pages
+     * follow.
      */
     @GetMapping("/orphans")
     @PreAuthorize("hasRole('VIEWER')")
@@ -191,28 +192,29 @@ class ReviewController {
     }
 
     /**
-     * The orphans to dismiss, and the reason.
+     * A request to dismiss unmatched provider events.
      *
-     * @param ids The ids of 1 to 500 orphans.
-     * @param reason Why, in at most 500 characters.
+     * @param ids The IDs of 1 to 500 unmatched provider events.
+     * @param reason The reason, up to 500 characters.
      */
     record DismissBody(List<@Nullable Long> ids, @Nullable String reason) {}
 
-    /** Takes orphans (providers' reports that match no payment of ours) off the operators' list. */
+    /** Removes unmatched provider events from the operators' list. */
     @PostMapping("/orphans/dismiss")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     Dismissed dismissOrphans(@RequestBody DismissBody body, Principal operator) {
         List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
         if (ids.isEmpty() || ids.size() > Reviews.MAX_PAGE_SIZE) {
-            throw StrictJson.invalid("ids must be 1 to " + Reviews.MAX_PAGE_SIZE + " ids of orphans");
+            throw StrictJson.invalid(
+                    "ids must contain 1 to " + Reviews.MAX_PAGE_SIZE + " IDs of unmatched provider events");
         }
         int dismissed =
                 reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
-        LOG.info("{} orphans were dismissed", dismissed);
+        LOG.info("{} unmatched provider events were dismissed", dismissed);
         return new Dismissed(dismissed);
     }
 
-    /** Submits an operator's decision about a refund. It is applied at once, unless it needs a second operator's approval. */
+    /** Submits an operator's decision about a refund. The decision is applied immediately, unless it needs a second operator's approval. */
     @PostMapping("/reviews/{caller}/{operationKey}/resolutions")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
@@ -230,11 +232,11 @@ class ReviewController {
     /**
      * The approval of a decision that another operator has proposed.
      *
-     * @param effect The text that says what the decision does, exactly as it was shown to the approver.
+     * @param effect The {@code effect} text that describes the decision, exactly as the approver saw it.
      */
     record ApprovalBody(String effect) {}
 
-    /** Approves and applies a decision that another operator has proposed. A refund that is held for approval is then sent. */
+    /** Approves and applies a decision that another operator has proposed. If a refund was awaiting this approval, it is then sent. */
     @PostMapping("/resolutions/{id}/approve")
     @PreAuthorize("hasRole('APPROVER')")
     @CallerScoped
@@ -245,11 +247,11 @@ class ReviewController {
     /**
      * The rejection of a decision that awaits approval.
      *
-     * @param reason Why, in at most 500 characters.
+     * @param reason The reason, up to 500 characters.
      */
     record RejectionBody(@Nullable String reason) {}
 
-    /** Rejects a decision that awaits approval, or withdraws your own. A refund that is held for approval is cancelled. */
+    /** Rejects a decision that is awaiting approval, or withdraws your own. If a refund was awaiting this approval, it is cancelled. */
     @PostMapping("/resolutions/{id}/reject")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
@@ -260,7 +262,7 @@ class ReviewController {
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */
     static RefundKey parseRefundKey(String caller, String operationKey) {
         if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund of this name");
+            throw new ProblemException(RequestProblem.NOT_FOUND, "no such refund");
         }
         return new RefundKey(new Caller(caller), new OperationKey(operationKey));
     }

@@ -12,20 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about a refund or payment that an operator decides on. Amounts are in minor units.
+ * The information that an operator needs to make a decision about a refund or payment. Amounts are in minor units.
  *
- * @param version A digest of these facts, and of the refund's state, attempt and evidence. A decision must quote it, and is rejected if it
- *     has changed.
- * @param choices The decisions that apply, the safest first. Those that would be rejected now have a code and a detail.
- * @param outflows The money paid back to the customer (refunds, chargebacks, transfers) for this refund, or all of a payment's (see
+ * @param version A hash of this information and of the refund's state, attempt and evidence. Include it in your decision, which is rejected
+ *     if the version has changed.
+ * @param choices The available decisions, safest first. A decision that would currently be rejected has a {@code code} and a
+ *     {@code detail}.
+ * @param outflows The refunds, chargebacks and manual payouts that are recorded for this refund or payment (see
  *     docs/explanation/outflows.md).
- * @param externalMoney The money that may already have paid the customer for this refund. It is empty for a payment.
+ * @param externalMoney Other refunds, chargebacks and manual payouts that this refund may duplicate. Empty for a payment.
  * @param disputed Whether the caller has marked the payment as disputed, or it has an open dispute.
  * @param openDisputes The disputes that the provider reports as open.
- * @param cases The questions for operators about this refund's money. A payment shows all of its questions.
- * @param proposal The id of the proposed decision that a second operator can approve now.
- * @param effect A text that says what the proposed decision does; the approval must quote it. For {@code send} it also names what else was
- *     paid back from the payment, and changes with that.
+ * @param cases The issues with this refund that need an operator's decision. For a payment, all of its issues.
+ * @param proposal The ID of the decision that is awaiting a second approval.
+ * @param effect A description of the proposed decision, which the approval must include. For {@code send}, it also lists the payment's
+ *     other refunds, chargebacks and manual payouts, and changes when they do.
  */
 record ReviewStateResponse(
         String version,
@@ -52,12 +53,13 @@ record ReviewStateResponse(
     }
 
     /**
-     * What has left the payment or is reserved to leave, apart from the requester's own refunds (see docs/explanation/duplicates.md).
+     * The money that was paid out or reserved from this payment, excluding the requester's own refunds (see
+     * docs/explanation/duplicates.md).
      *
      * @param outflows The confirmed refunds, chargebacks and manual payouts, followed by those that await confirmation.
      * @param openRefunds The operation keys of other requesters' open refunds.
-     * @param totalMinor The sum of the confirmed outflows and the open refunds.
-     * @param seenMinor How much external money the requester or operators have already seen.
+     * @param totalMinor The total of the confirmed entries in {@code outflows} and the open refunds.
+     * @param seenMinor The part of the external money that the requester or an operator has already seen.
      */
     record ExternalMoney(List<Entry> outflows, List<String> openRefunds, long totalMinor, long seenMinor) {
         static ExternalMoney of(ReviewState.ExternalMoney external) {
@@ -69,7 +71,10 @@ record ReviewStateResponse(
         }
     }
 
-    /** A decision that an operator can choose. {@code code} and {@code detail} say why it would be rejected now; null if it is allowed. */
+    /**
+     * A decision that an operator can choose. If it would currently be rejected, {@code code} and {@code detail} explain why; otherwise
+     * they are null.
+     */
     record Choice(
             String resolution,
             boolean needsApproval,
@@ -88,8 +93,12 @@ record ReviewStateResponse(
     }
 
     /**
-     * One refund, chargeback or transfer to the customer. {@code amountMinor} and {@code currency} are null while unknown. It lowers the
-     * refundable amount by {@code countedMinor}. {@code inDoubt}: a report that is not checked yet contradicts its state.
+     * A refund, chargeback or manual payout to the customer.
+     *
+     * @param amountMinor The amount. Null if unknown.
+     * @param currency The currency. Null if unknown.
+     * @param countedMinor The amount that this entry deducts from the refundable balance.
+     * @param inDoubt Whether an unverified report from the provider contradicts {@code state}.
      */
     record Entry(
             long id,
@@ -123,8 +132,11 @@ record ReviewStateResponse(
     }
 
     /**
-     * An open dispute. {@code amountMinor} and {@code currency} are null if the provider named none. {@code since}: when its newest report
-     * came.
+     * An open dispute.
+     *
+     * @param amountMinor The disputed amount. Null if the provider did not report it.
+     * @param currency The currency. Null if the provider did not report it.
+     * @param since When the latest report about the dispute arrived.
      */
     record OpenDispute(
             String id, @Nullable Long amountMinor, @Nullable String currency, Instant since) {
@@ -138,7 +150,7 @@ record ReviewStateResponse(
         }
     }
 
-    /** A question about a payment's money that an operator must answer, such as whether the customer was paid twice. */
+    /** An issue with a payment that needs an operator's decision, such as a customer who may have been refunded twice. */
     record Case(
             long id,
             String reason,

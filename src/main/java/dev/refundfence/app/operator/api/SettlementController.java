@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Takes providers' settlement files, and shows each file's statement: how it differs from our records. */
+/** Accepts providers' settlement files, and shows each file's statement: how the file differs from our records. */
 @RestController
 @RequestMapping(path = "/operator/v1/settlements", produces = MediaType.APPLICATION_JSON_VALUE)
 class SettlementController {
@@ -37,21 +37,23 @@ class SettlementController {
     /**
      * An operator's explanation of one difference between a settlement file and our records.
      *
-     * @param providerRefundId The provider's id that the difference is listed under.
-     * @param digest The digest that was shown with the difference. It changes when the difference does.
-     * @param reason Why, in at most 500 characters.
+     * @param providerRefundId The provider refund ID under which the difference is listed.
+     * @param digest The {@code digest} that you retrieved with the difference. It changes whenever the difference changes.
+     * @param reason The explanation, up to 500 characters.
      */
     record ExplanationBody(String providerRefundId, String digest, String reason) {}
 
     record Explained(String status) {}
 
     /**
-     * Takes a provider's settlement file and compares it with our records. The body is the file as it was downloaded, with
+     * Uploads a provider's settlement file and compares it with our records. Send the unmodified file as the request body, with
      * {@code Content-Type: text/csv}.
      *
      * @param name The file's name, for display.
-     * @param force Whether to accept a file that seems to be cut off or to belong to another account. Its statement records that.
-     * @param refunds The number of refunds that the provider's own summary of the period shows. A file with another number is rejected.
+     * @param force Set to true to accept a file that seems incomplete or from another account. The statement then shows that the warning
+     *     was overridden.
+     * @param refunds The expected number of refunds, from the provider's summary for the period. The file is rejected if it contains a
+     *     different number.
      */
     @PostMapping("/{provider}")
     @PreAuthorize("hasRole('REVIEWER')")
@@ -76,8 +78,8 @@ class SettlementController {
     }
 
     /**
-     * Shows a settlement file. Its state is {@code storing}, {@code comparing}, {@code done} or {@code interrupted}. Upload an
-     * interrupted file again.
+     * Retrieves a settlement file's state: {@code storing}, {@code comparing}, {@code done} or {@code interrupted}. If the state is
+     * {@code interrupted}, upload the file again.
      */
     @GetMapping("/{id}")
     @PreAuthorize("hasRole('VIEWER')")
@@ -86,10 +88,10 @@ class SettlementController {
     }
 
     /**
-     * Shows how a settlement file differs from our records, as {@code ./refunds settlement --json} does. It lists up to 2,000 open and
-     * 2,000 other differences of each kind; {@code counts} has the full numbers.
+     * Retrieves the differences between a settlement file and our records. For each kind of difference, the response lists up to 2,000 that
+     * are open and 2,000 that are not; {@code counts} has the totals.
      *
-     * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).
+     * @param since The first day to compare, such as {@code 2026-12-24} (UTC).
      */
     @GetMapping("/{id}/statement")
     @PreAuthorize("hasRole('VIEWER')")
@@ -97,7 +99,7 @@ class SettlementController {
         return settlements.statement(id, since);
     }
 
-    /** Closes an open difference with the operator's explanation. It changes no amount. */
+    /** Closes an open difference by recording your explanation. No amounts are changed. */
     @PostMapping("/{id}/explanations")
     @PreAuthorize("hasRole('REVIEWER')")
     Explained explainDifference(@PathVariable long id, @RequestBody ExplanationBody body, Principal operator) {

@@ -31,7 +31,7 @@ class ApprovalsApiTest {
     private final String path = "/operator/v1/refunds/desk-shop/" + name;
 
     @Test
-    void dry_run_says_what_would_be_accepted_and_why_not_and_stores_nothing() {
+    void dry_run_reports_results_without_storing_anything() {
         assertThat(ask("rita", true, line(name, 600)).body().path("status").asString())
                 .isEqualTo("accepted");
         assertThat(ask("rita", true, line(name, 1_001)).body().path("code").asString())
@@ -42,7 +42,7 @@ class ApprovalsApiTest {
     }
 
     @Test
-    void each_step_needs_its_role_and_the_approval_another_person() {
+    void approval_requires_right_role_and_different_operator() {
         assertThat(ask("vera", false, line(name, 600)).brief()).isEqualTo("403 role_missing");
         ask("ann", false, line(name, 600));
 
@@ -69,7 +69,7 @@ class ApprovalsApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vera", "removed"})
-    void what_a_former_reviewer_asked_for_or_proposed_cannot_be_approved(String author) {
+    void former_reviewers_requests_cannot_be_approved(String author) {
         var asked = new RefundRequestService.OperatorRefund(
                 "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);
@@ -114,7 +114,7 @@ class ApprovalsApiTest {
     }
 
     @Test
-    void requested_refunds_are_listed_and_then_approved_or_rejected() {
+    void requested_refunds_can_be_listed_approved_and_rejected() {
         OperatorHttpClient bob = fixture.as("Bob");
         for (String key : new String[] {name, name + "-b"}) {
             assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"")

@@ -20,7 +20,7 @@ class BulkTest {
     private final ReviewService bulk = fixture.bean(ReviewService.class).forBulk();
 
     @Test
-    void second_person_approves_exactly_what_was_shown_and_may_repeat_it() {
+    void bulk_approval_covers_exactly_the_refunds_shown() {
         String key = fixture.lookedUp(250, "EUR");
         String later = fixture.lookedUp(900, "EUR");
         long proposal = propose(key, "send_again").id();
@@ -38,7 +38,7 @@ class BulkTest {
     }
 
     @Test
-    void each_refund_is_checked_separately_at_approval_and_all_need_two_operators() {
+    void bulk_approval_needs_two_operators_and_rechecks_each_refund() {
         List<String> keys = List.of(1, 1, 2, 1).stream()
                 .map(minor -> fixture.lookedUp(minor, "TWD"))
                 .toList();
@@ -57,7 +57,7 @@ class BulkTest {
     }
 
     @Test
-    void named_refund_is_fenced_on_the_version_that_was_seen() {
+    void bulk_decision_requires_current_refund_version() {
         String key = fixture.lookedUp(1, "EUR");
 
         assertThat(result(() -> propose(key, "0".repeat(32), "confirm_nothing_moved")))
@@ -67,7 +67,7 @@ class BulkTest {
     }
 
     @Test
-    void resolution_that_rests_on_facts_of_its_own_is_neither_proposed_nor_approved_with_others() {
+    void manual_payout_cannot_be_resolved_in_bulk() {
         String key = fixture.lookedUp(100, "EUR");
 
         assertThat(result(() -> propose(key, "paid_another_way"))).isEqualTo("bulk_not_supported");

@@ -30,7 +30,7 @@ class ChargebackStatementTest {
     private final String name = UUID.randomUUID().toString().replace("-", "");
 
     @Test
-    void chargeback_counts_and_is_open_until_the_provider_confirms_it() throws SQLException {
+    void chargeback_counts_but_stays_open_until_provider_confirms() throws SQLException {
         register(false);
 
         long file = upload(chargeback(1));
@@ -43,7 +43,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_is_open_beside_our_refund_of_the_whole_payment() throws SQLException {
+    void chargeback_on_fully_refunded_payment_stays_open() throws SQLException {
         register(true);
 
         long file = upload(row("txn_r", "refund", "re_", "-47.00") + chargeback(1));
@@ -56,7 +56,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_in_a_file_closes_nothing_and_a_second_chargeback_counts_after_a_win() throws SQLException {
+    void second_chargeback_counts_after_won_dispute() throws SQLException {
         register(false);
 
         long file = upload(row("txn_back", "dispute_reversal", "du_", "47.00") + chargeback(1));
@@ -70,7 +70,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_counts_although_the_file_with_the_first_is_missing() throws SQLException {
+    void second_chargeback_counts_when_first_file_is_missing() throws SQLException {
         register(false);
         upload(row("txn_back", "dispute_reversal", "du_", "47.00"));
         report(Dispute.Status.WON, WHOLE);
@@ -80,7 +80,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_stays_open_if_operators_then_dismiss_the_first() throws SQLException {
+    void dismissing_first_chargeback_leaves_second_open() throws SQLException {
         register(false);
         upload(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "47.00"));
         long file = upload(chargeback(2));
@@ -91,7 +91,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void confirmed_dispute_of_another_amount_is_open_until_it_is_explained() throws SQLException {
+    void dispute_amount_mismatch_stays_open_until_explained() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(700, "SEK"));
         long file = upload(chargeback(1));
@@ -105,7 +105,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_that_two_operators_have_dismissed_is_revived_only_by_a_further_chargeback() throws SQLException {
+    void only_new_chargeback_reopens_dismissed_chargeback() throws SQLException {
         register(false);
         long file = upload(chargeback(1));
 
@@ -120,7 +120,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissal_on_a_payment_that_a_wrong_file_named_does_not_answer_the_right_file() throws SQLException {
+    void dismissal_for_wrong_payment_does_not_hide_real_chargeback() throws SQLException {
         register(false);
         uploadForWrongPayment();
         dismiss();
@@ -132,7 +132,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissal_of_a_wrong_amount_does_not_answer_the_right_one_but_a_second_dismissal_lasts() throws SQLException {
+    void dismissal_of_wrong_amount_does_not_hide_real_chargeback() throws SQLException {
         register(false);
         upload(chargeback(1).replace("47.00", "0.01"));
         dismiss();
@@ -146,7 +146,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_that_names_another_payment_does_not_take_the_chargeback_from_an_unregistered_one() {
+    void reversal_for_another_payment_does_not_reassign_chargeback() {
         upload(chargeback(1));
 
         upload(row("txn_back", "dispute_reversal", "du_", "47.00")
@@ -163,7 +163,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void explanation_of_a_wrong_file_does_not_answer_one_that_names_no_payment() throws SQLException {
+    void explaining_wrong_file_does_not_hide_unmatched_chargeback() throws SQLException {
         long wrong = uploadForWrongPayment();
         String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"wrong file\"}"
                 .formatted(name, ours(wrong).getFirst().path("digest").asString());
@@ -176,7 +176,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_that_counts_for_another_payment_causes_a_read_of_the_one_that_is_named() throws SQLException {
+    void chargeback_with_conflicting_payment_triggers_payment_lookup() throws SQLException {
         register(false);
         uploadForWrongPayment();
 
@@ -195,7 +195,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_of_another_payment_is_no_difference_unless_the_file_does_not_name_the_payment() {
+    void unregistered_payments_chargeback_is_ignored_unless_id_is_missing() {
         assertThat(differences(upload(chargeback(1)))).isEmpty();
 
         String unnamed =
@@ -204,7 +204,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_that_names_no_payment_is_open_if_no_file_has_its_chargeback() {
+    void reversal_without_payment_or_chargeback_stays_open() {
         String unnamed =
                 HEADER.replace("payment_intent_id", "other") + row("txn_back", "dispute_reversal", "du_", "47.00");
 
@@ -212,7 +212,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_that_names_no_payment_stays_open_after_the_reversal_of_a_part() {
+    void unmatched_chargeback_stays_open_after_partial_reversal() {
         String unnamed = HEADER.replace("payment_intent_id", "other")
                 + chargeback(1)
                 + row("txn_back", "dispute_reversal", "du_", "20.00");
@@ -221,7 +221,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_and_reversal_that_name_no_payment_cancel_out_only_by_their_dates() {
+    void unmatched_chargeback_and_reversal_cancel_out_by_date() {
         String header = HEADER.replace("payment_intent_id", "other");
         String back = row("txn_back", "dispute_reversal", "du_", "47.00");
 
@@ -230,7 +230,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void partly_won_dispute_agrees_with_a_loss_of_the_rest() throws SQLException {
+    void partly_won_dispute_matches_remaining_loss() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(WHOLE.minor() - 2_000, WHOLE.currency()));
 
@@ -239,7 +239,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void so_does_a_whole_loss_after_a_part_had_come_back() throws SQLException {
+    void full_loss_matches_chargeback_after_partial_reversal() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
@@ -251,7 +251,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_that_is_only_partly_reversed_stays_open_after_a_win() throws SQLException {
+    void partly_reversed_second_chargeback_stays_open() throws SQLException {
         register(false);
         report(Dispute.Status.WON, WHOLE);
         String lines = chargeback(1)
@@ -265,7 +265,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void two_chargebacks_without_a_reversal_are_more_than_one_loss() throws SQLException {
+    void two_chargebacks_do_not_match_one_lost_dispute() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
@@ -273,7 +273,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_does_not_cancel_a_later_chargeback_that_names_no_payment() {
+    void reversal_does_not_cancel_later_unmatched_chargeback() {
         String unnamed = HEADER.replace("payment_intent_id\n", "other,created_utc\n")
                 + row("txn_back", "dispute_reversal", "du_", "47.00").replace("\n", ",2026-01-01 00:00:00\n")
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n");
@@ -282,7 +282,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_is_a_hint_if_it_is_newer_than_two_chargebacks() throws SQLException {
+    void latest_reversal_marks_chargeback_as_possibly_reversed() throws SQLException {
         register(false);
         String lines = chargeback(1).replace("\n", ",2026-01-01 00:00:00\n")
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n")
@@ -299,7 +299,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void return_that_only_a_file_reports_stays_open() throws SQLException {
+    void return_reported_only_by_file_stays_open() throws SQLException {
         register(false);
 
         assertThat(differences(upload(row("txn_back", "refund_failure", "re_", "47.00"))))

@@ -62,7 +62,7 @@ class EventsApiTest {
     }
 
     @Test
-    void dead_events_are_listed_in_pages_with_their_refund_and_error() {
+    void lists_undeliverable_events_with_refund_and_error() {
         String key = fixture.inReview(5, "TWD");
         List<String> dead = dead(key);
         fixture.inReview(5, "TWD");
@@ -81,7 +81,7 @@ class EventsApiTest {
     }
 
     @Test
-    void dead_event_is_sent_once_more_for_a_reason_and_the_same_request_again_does_nothing() {
+    void resending_undeliverable_event_is_idempotent() {
         List<String> dead = dead(fixture.inReview(5, "TWD"));
 
         Response response = fixture.as("ann").post(REDRIVE, body(dead, "it is back"));
@@ -103,7 +103,7 @@ class EventsApiTest {
     }
 
     @Test
-    void viewer_looks_and_sends_nothing() {
+    void viewer_can_list_but_not_resend_events() {
         List<String> dead = dead(fixture.inReview(5, "TWD"));
 
         assertThat(fixture.as("vera").post(REDRIVE, body(dead, "it is back")).brief())

@@ -58,7 +58,7 @@ class OperatorAccessTest {
 
     @ParameterizedTest
     @MethodSource("routes")
-    void no_route_obeys_another_site_or_takes_a_password_over_plain_http(String method, String path) {
+    void routes_reject_cross_site_requests_and_unencrypted_passwords(String method, String path) {
         String own = "http://127.0.0.1:" + fixture.port();
         for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1", own + ".evil.example")) {
             assertThat(send(method, path, "Origin", origin)).isEqualTo("403 cross_origin_request");
@@ -83,7 +83,7 @@ class OperatorAccessTest {
 
     @ParameterizedTest
     @MethodSource("routes")
-    void no_route_ignores_an_unknown_or_repeated_query_parameter(String method, String path) {
+    void routes_reject_unknown_or_repeated_query_parameters(String method, String path) {
         for (String query : List.of("?dry_run=true", "?provider=a&provider=b")) {
             assertThat(send(method, path + query, "Content-Type", "application/json"))
                     .isEqualTo("400 parameter_invalid");
@@ -97,7 +97,7 @@ class OperatorAccessTest {
     }
 
     @Test
-    void guessing_is_answered_with_429_and_a_time_to_wait() {
+    void password_guessing_gets_429_with_retry_delay() {
         OperatorHttpClient thief = new OperatorHttpClient(fixture.port(), "thief", "guess");
         var guess = thief.request("/operator/v1/reviews")
                 .headers("X-Forwarded-For", "203.0.113.9", "X-Forwarded-Proto", "https");
@@ -114,7 +114,7 @@ class OperatorAccessTest {
     }
 
     @Test
-    void number_is_read_only_as_plain_digits() {
+    void numbers_must_be_plain_digits() {
         assertThat(fixture.as("rita").get("/operator/v1/reviews?limit=0x10").status())
                 .isEqualTo(400);
         assertThat(fixture.as("rita").get("/operator/v1/reviews?limit=1%202").status())
@@ -124,7 +124,7 @@ class OperatorAccessTest {
     }
 
     @Test
-    void change_without_json_is_rejected_before_it_reaches_a_controller() {
+    void write_request_without_json_is_rejected() {
         OperatorHttpClient bob = fixture.as("bob");
 
         Response response = bob.call(bob.request("/operator/v1/events/redrive")

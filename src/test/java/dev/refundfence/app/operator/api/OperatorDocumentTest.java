@@ -27,7 +27,7 @@ class OperatorDocumentTest {
     private final OperatorHttpClient.Response served = fixture.as("vera").get(PATH);
 
     @Test
-    void the_committed_document_is_the_one_that_is_served() throws IOException {
+    void committed_openapi_file_matches_served_document() throws IOException {
         Path home = Folders.home();
         Files.writeString(
                 home.resolve("src/target/operator-openapi.json"), served.raw().body() + "\n");
@@ -38,7 +38,7 @@ class OperatorDocumentTest {
     }
 
     @Test
-    void the_fixture_has_every_controller_so_that_the_committed_document_is_complete() {
+    void fixture_includes_every_controller() {
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(RestController.class));
 
@@ -50,7 +50,7 @@ class OperatorDocumentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".yaml"})
-    void the_document_needs_a_login(String ending) {
+    void openapi_document_requires_login(String ending) {
         assertThat(new OperatorHttpClient(fixture.port(), "", "")
                         .get(PATH + ending)
                         .status())
@@ -66,7 +66,7 @@ class OperatorDocumentTest {
     }
 
     @Test
-    void responses_have_only_documented_fields_and_all_that_are_required() {
+    void response_fields_match_documented_schema() {
         String key = fixture.lookedUp(900, "TWD");
         OperatorHttpClient vera = fixture.as("vera");
 

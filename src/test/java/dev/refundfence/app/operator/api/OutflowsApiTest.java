@@ -39,7 +39,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void already_paid_needs_the_current_version_and_no_outflow() {
+    void marking_already_paid_requires_only_current_version() {
         OperatorHttpClient ann = fixture.as("ann");
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
@@ -59,7 +59,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void rejected_transfer_counts_and_is_listed_until_two_operators_dismiss_it() {
+    void rejected_manual_payout_counts_until_two_operators_dismiss_it() {
         long proposal = resolvePayment("record_transfer", "\"moved_minor\":300").id();
 
         assertThat(fixture.as("bob")
@@ -85,7 +85,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void difference_leaves_the_list_when_two_operators_have_accepted_it() {
+    void difference_closes_after_two_operators_accept_it() {
         fixture.as("bob")
                 .approve(fixture.as("ann").resolve(key, "confirm_nothing_moved").id(), "release 9.00 TWD");
         fixture.providerPaid(key, "late-" + key, 900, true);
@@ -106,7 +106,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void viewer_neither_decides_about_a_payment_nor_rejects_and_a_rejection_needs_its_reason() {
+    void rejecting_requires_reason_and_more_than_viewer_role() {
         String version =
                 fixture.as("vera").get(payment).body().required("version").asString();
         String body = OperatorHttpClient.resolution(version, "record_transfer", "\"moved_minor\":100");
@@ -128,7 +128,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void unknown_payment_and_resolution_of_the_other_kind_are_rejected() {
+    void rejects_unknown_payment_and_wrong_resolution_type() {
         OperatorHttpClient ann = fixture.as("ann");
 
         assertThat(ann.get(payment + "x").brief()).isEqualTo("404 not_found");

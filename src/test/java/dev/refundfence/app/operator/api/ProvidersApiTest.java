@@ -47,7 +47,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void resume_of_an_earlier_pause_is_rejected() {
+    void resume_with_outdated_pause_is_rejected() {
         put("rita", "{\"sends_paused\":true,\"reason\":\"maintenance\"}");
         String stale = resume(LEDGER);
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"it pays twice\"}");
@@ -62,7 +62,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void pause_is_shown_with_who_when_and_why_until_an_approver_resumes() {
+    void pause_details_are_shown_until_approver_resumes() {
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"the ledger moves house\"}");
         assertThat(paused.status()).isEqualTo(200);
         assertThat(fixture.as("vera").get(LEDGER).body()).isEqualTo(paused.body());
@@ -128,13 +128,13 @@ class ProvidersApiTest {
     }
 
     @Test
-    void provider_that_is_not_configured_is_not_found() {
+    void unconfigured_provider_is_not_found() {
         assertThat(fixture.as("vera").get("/operator/v1/providers/nobody").brief())
                 .isEqualTo("404 not_found");
     }
 
     @Test
-    void provider_that_is_not_configured_any_more_can_be_resumed() {
+    void removed_provider_can_still_be_resumed() {
         fixture.sql
                 .sql("INSERT INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
                         + " VALUES ('old-bank', TRUE, 'ann', UTC_TIMESTAMP(6))")

@@ -92,7 +92,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void status_offers_nothing_lost_only_without_proof() throws IOException {
+    void nothing_lost_option_is_hidden_after_proven_loss() throws IOException {
         assertThat(fixture.command(home, "vera", "recovery", "status")).contains("Recovery mode is off");
 
         setCause("server_changed");
@@ -106,7 +106,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void end_needs_exactly_one_outcome() throws IOException {
+    void ending_recovery_requires_exactly_one_outcome() throws IOException {
         setCause("operator");
 
         assertThat(fixture.command(home, "ann", "recovery", "end", "--reason", "r"))
@@ -125,7 +125,7 @@ class RecoveryApiTest {
                 .endsWith("exit 1");
 
         assertThat(fixture.command(home, "ann", "recovery", "end", "--data-lost", "--reason", "r"))
-                .contains("refunds_moved_to_review", "Callers repeat", "refunds resume PROVIDER")
+                .contains("refunds_moved_to_review", "Have callers resend", "refunds resume PROVIDER")
                 .endsWith("exit 0");
 
         assertThat(fixture.as("vera").get(LEDGER).body().path("pause_reason").asString())

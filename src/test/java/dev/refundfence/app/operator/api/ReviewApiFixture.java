@@ -32,16 +32,16 @@ import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.SingleOperatorLimits;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.PersonalDataEraser;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
@@ -101,7 +101,7 @@ final class ReviewApiFixture implements AutoCloseable {
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
     private static final OperatorPermissions STAFF = StoreFixture.staff(
             Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)),
-            new AloneLimits(Map.of("TWD", 10L), Map.of("TWD", Money.MAX_MINOR)));
+            new SingleOperatorLimits(Map.of("TWD", 10L), Map.of("TWD", Money.MAX_MINOR)));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();
@@ -154,7 +154,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(
-                            PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
+                            PersonalDataEraser.class, () -> new PersonalDataEraser(transactions, Duration.ofDays(540)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(Withdrawals.class, () -> new Withdrawals(transactions));
                     beans.registerBean(WorkList.class, () -> new WorkList(transactions));

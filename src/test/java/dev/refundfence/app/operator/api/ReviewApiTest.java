@@ -47,7 +47,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void money_given_back_another_way_needs_two_people() {
+    void refunded_another_way_requires_second_approval() {
         String key = fixture.lookedUp(500, "TWD");
 
         Response proposed = fixture.as("ann").resolve(key, "paid_another_way");
@@ -77,7 +77,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void cancel_rejects_sent_closed_and_unknown_refunds() {
+    void cancel_rejects_sent_finished_and_unknown_refunds() {
         String key = fixture.lookedUp(5, "TWD");
 
         assertThat(cancel("ann", key).brief()).isEqualTo("409 already_sent");
@@ -101,7 +101,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void review_is_listed_and_shown_with_what_a_resolution_needs() {
+    void review_shows_details_needed_to_resolve_it() {
         String key = fixture.lookedUp(900, "TWD");
 
         Response shown = fixture.as("vera").get("/operator/v1/refunds/desk-shop/" + key);
@@ -120,7 +120,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void pages_follow_each_other_by_their_cursor() {
+    void paginates_reviews_by_cursor() {
         fixture.lookedUp(1, "TWD");
         fixture.lookedUp(2, "TWD");
         Response first = fixture.as("vera").get("/operator/v1/reviews?limit=1");
@@ -134,13 +134,13 @@ class ReviewApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"limit=0", "limit=501", "limit=x", "cursor=x", "cursor=2026-01-01T00:00:00Z"})
-    void bad_page_is_rejected(String query) {
+    void rejects_invalid_page_parameters(String query) {
         assertThat(fixture.as("vera").get("/operator/v1/reviews?" + query).brief())
                 .isEqualTo("400 parameter_invalid");
     }
 
     @Test
-    void nobody_gets_in_without_the_right_password_and_other_paths_ask_for_none() {
+    void password_is_required_only_on_operator_paths() {
         Response wrong = new OperatorHttpClient(fixture.port(), "ann", "wrong").get("/operator/v1/reviews");
 
         assertThat(wrong.brief()).isEqualTo("401 credentials_invalid");
@@ -154,7 +154,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void viewer_looks_and_neither_proposes_nor_approves() {
+    void viewer_cannot_propose_or_approve() {
         String key = fixture.lookedUp(900, "TWD");
 
         assertThat(fixture.as("vera").resolve(key, "look_up_again").brief()).isEqualTo("403 role_missing");
@@ -163,7 +163,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void what_is_not_there_is_not_found() {
+    void unknown_resource_returns_not_found() {
         assertThat(fixture.as("ann").resolve("nobody-knows", "look_up_again").brief())
                 .isEqualTo("404 not_found");
         assertThat(fixture.as("ann")
@@ -174,7 +174,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void unknown_path_and_wrong_method_have_codes_too() {
+    void unknown_path_and_wrong_method_return_error_codes() {
         Response wrongMethod = fixture.as("bob").get("/operator/v1/resolutions/1/approve");
 
         assertThat(fixture.as("vera").get("/operator/v1/nothing").brief()).isEqualTo("404 not_found");
@@ -204,7 +204,7 @@ class ReviewApiTest {
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":1.5|400 body_invalid",
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":null|400 body_invalid",
             })
-    void incomplete_or_loose_body_is_rejected_by_name(String one, String two, String three, String rejection) {
+    void invalid_body_error_identifies_field(String one, String two, String three, String rejection) {
         String key = fixture.lookedUp(900, "TWD");
         String body = "{\"resolution\":\"confirm_succeeded\",\"version\":\"%s\",%s,%s,%s}"
                 .formatted(fixture.as("ann").version(key), one, two, three);
@@ -217,7 +217,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void long_reference_is_bounded_and_a_long_body_is_not_read() {
+    void limits_size_of_reference_and_body() {
         String key = fixture.lookedUp(900, "TWD");
         String path = "/operator/v1/reviews/desk-shop/" + key + "/resolutions";
         String body = "{\"resolution\":\"look_up_again\",\"version\":\""
@@ -234,7 +234,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void booking_of_a_small_proven_amount_needs_one_person_and_is_recorded_with_the_name() {
+    void one_operator_can_confirm_small_proven_refund() {
         String key = fixture.lookedUp(10, "TWD");
         fixture.paidInReview(key, 10);
 
@@ -245,7 +245,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void nothing_moved_fails_the_refund_and_look_up_again_needs_nobody_else_whatever_the_amount() {
+    void confirming_unpaid_fails_refund_and_lookup_needs_no_approval() {
         String small = fixture.lookedUp(10, "TWD");
         String large = fixture.lookedUp(1_000_000, "TWD");
 
@@ -258,7 +258,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void above_the_limit_and_in_a_currency_without_one_a_second_person_is_asked() {
+    void amount_above_limit_or_without_limit_needs_second_approval() {
         String large = fixture.lookedUp(11, "TWD");
         String other = fixture.lookedUp(1, "EUR");
         fixture.paidInReview(large, 11);
@@ -270,7 +270,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void resend_above_the_limit_needs_another_operator_and_names_are_case_insensitive() {
+    void resend_above_limit_requires_different_operator() {
         String key = fixture.lookedUp(11, "TWD");
         Response proposed = fixture.as("ann").resolve(key, "send_again");
 
@@ -292,7 +292,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void the_same_request_again_has_the_same_answer_and_is_one_resolution() {
+    void repeated_request_creates_one_resolution() {
         String alone = fixture.lookedUp(5, "TWD");
         String both = fixture.lookedUp(5000, "TWD");
 
@@ -308,7 +308,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void of_two_operators_at_once_one_wins_and_the_other_looks_again() {
+    void only_one_of_two_concurrent_resolutions_succeeds() {
         String key = fixture.lookedUp(5, "TWD");
         String seen = fixture.as("ann").version(key);
 
@@ -326,7 +326,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void resolution_and_approval_of_what_moved_on_are_rejected() {
+    void rejects_decisions_on_outdated_review() {
         String key = fixture.lookedUp(5000, "TWD");
         long proposed = confirm("ann", key).id();
         String seen = fixture.as("bob").version(key);
@@ -341,7 +341,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void as_long_as_a_send_may_arrive_and_once_the_key_is_old_there_is_no_release() {
+    void rejects_early_unpaid_confirmation_and_resend_with_expired_key() {
         String early = fixture.lookedUp(5, "TWD");
         fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
         String old = fixture.lookedUp(5, "TWD");
@@ -355,7 +355,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void provider_refund_of_another_refund_is_not_taken() {
+    void rejects_provider_refund_id_of_another_refund() {
         String mine = fixture.lookedUp(50, "TWD");
         String other = fixture.lookedUp(5, "TWD");
         fixture.as("bob").approve(confirm("ann", mine).id(), "book 0.50 TWD");
@@ -367,7 +367,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void approval_is_of_the_newest_proposal_and_of_the_effect_that_was_shown() {
+    void approval_must_match_latest_proposal_and_shown_effect() {
         String key = fixture.lookedUp(5000, "TWD");
         OperatorHttpClient bob = fixture.as("bob");
         long seen = confirm("ann", key).id();
@@ -399,7 +399,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void another_currency_needs_two_people_however_small_the_amount() {
+    void currency_mismatch_always_requires_second_approval() {
         String key = fixture.lookedUp(1, "TWD");
         assertThat(fixture.as("ann")
                         .resolve(
@@ -412,7 +412,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void viewer_dismisses_no_orphan() {
+    void viewer_cannot_dismiss_unmatched_provider_event() {
         String body = "{\"ids\":[999999],\"reason\":\"seen\"}";
         assertThat(fixture.as("vera").post("/operator/v1/orphans/dismiss", body).brief())
                 .isEqualTo("403 role_missing");

@@ -43,7 +43,7 @@ class SettlementTest {
     Path home;
 
     @Test
-    void line_about_our_refund_is_kept_as_a_hint_and_reopens_its_review() {
+    void settlement_line_reopens_review_of_matching_refund() {
         String key = fixture.inReview(900, "TWD");
 
         upload(line(fixture.providerKey(key), 900, "succeeded"));
@@ -54,7 +54,7 @@ class SettlementTest {
     }
 
     @Test
-    void same_file_again_is_the_same_file_and_the_same_line_in_another_file_is_no_new_evidence() {
+    void repeated_file_or_line_adds_no_new_evidence() {
         String key = fixture.inReview(900, "TWD");
         String line = line(fixture.providerKey(key), 900, "succeeded");
         long first = upload(line);
@@ -66,7 +66,7 @@ class SettlementTest {
     }
 
     @Test
-    void missing_privilege_is_answered_as_permanent_and_logged_as_an_error_with_its_cause() throws Exception {
+    void missing_database_privilege_is_logged_as_permanent_error() throws Exception {
         Path file = file(HEADER + line("rejected-key", 900, "succeeded"));
         SchemaAccess access = fixture.access;
         JdbcClient owner = JdbcClient.create(
@@ -78,8 +78,8 @@ class SettlementTest {
         owner.sql("REVOKE INSERT ON settlement_files FROM " + access.user()).update();
         try {
             assertThat(reconcile(file))
-                    .contains("database_error", "will not help", "exit 1")
-                    .doesNotContain("nobody knows", "denied");
+                    .contains("database_error", "An administrator must fix the cause", "exit 1")
+                    .doesNotContain("unknown whether", "denied");
         } finally {
             runner.detachAppender(log);
             owner.sql("GRANT INSERT ON settlement_files TO " + access.user()).update();
@@ -95,7 +95,7 @@ class SettlementTest {
     }
 
     @Test
-    void operator_whose_file_is_being_stored_leaves_the_other_place_to_a_colleague() throws SQLException {
+    void one_operator_cannot_occupy_both_upload_slots() throws SQLException {
         String first = HEADER + lines("ann-first-", 1);
         String second = HEADER + lines("ann-second-", 1);
         String colleagues = HEADER + lines("bob-", 1);
@@ -118,7 +118,7 @@ class SettlementTest {
     }
 
     @Test
-    void line_with_another_amount_is_a_mismatch_and_never_a_success() {
+    void line_with_different_amount_is_mismatch() {
         String key = fixture.inReview(900, "TWD");
 
         upload(line(fixture.providerKey(key), 800, "succeeded"));
@@ -127,7 +127,7 @@ class SettlementTest {
     }
 
     @Test
-    void unmatched_line_is_an_orphan_until_its_difference_is_explained() throws IOException {
+    void unmatched_line_stays_listed_until_explained() throws IOException {
         Path file = file(HEADER + line("nobodys-key", 900, "returned"));
         assertThat(reconcile(file))
                 .contains("[not_in_books]: 1, of which 1 open", "re_nobodys-key", "9.00 TWD", "exit 1");
@@ -138,11 +138,11 @@ class SettlementTest {
                 .contains("\"kind\":\"settlement\"", "nobodys-key");
 
         assertThat(reconcile(file, "--explain", "re_typo", "--reason", "x"))
-                .contains("no difference of re_typo", "exit 1");
+                .contains("no difference for re_typo", "exit 1");
         assertThat(reconcile(file, "--explain", "re_nobodys-key", "--reason", " "))
-                .contains("reason must say");
+                .contains("reason must explain");
         assertThat(reconcile(file, "--explain", "re_nobodys-key", "--reason", "the old system's"))
-                .contains("explained by ann", "the old system's", "Nothing is open.", "exit 0");
+                .contains("explained by ann", "the old system's", "No open differences.", "exit 0");
         assertThat(fixture.as("vera")
                         .get("/operator/v1/orphans?limit=500")
                         .raw()
@@ -151,7 +151,7 @@ class SettlementTest {
     }
 
     @Test
-    void provider_must_be_known_a_viewer_uploads_nothing_and_a_form_cannot_upload_a_file() {
+    void upload_rejects_unknown_provider_viewer_and_form_post() {
         String file = HEADER + line("k", 900, "failed");
 
         assertThat(fixture.as("ann")
@@ -167,7 +167,7 @@ class SettlementTest {
     }
 
     @Test
-    void command_reads_a_spreadsheets_file_and_prints_json_in_any_locale() throws IOException {
+    void command_reads_spreadsheet_export_in_any_locale() throws IOException {
         Path file =
                 file("\uFEFFPROVIDER_REFUND_ID,Amount_Minor,currency,status\r\nre_excel,5,EUR,succeeded\r\n,,,\r\n");
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
@@ -182,7 +182,7 @@ class SettlementTest {
     }
 
     @Test
-    void command_names_every_wrong_line_and_nothing_is_stored() throws IOException {
+    void command_lists_invalid_lines_and_stores_nothing() throws IOException {
         Path file = file(HEADER + lines("unstored", 228)
                 + ",a,5,eur,failed\n,a,-5,EUR,failed\n,a b,5,EUR,failed\n,a,5,EUR,failed,x\n\"a");
 
@@ -197,38 +197,39 @@ class SettlementTest {
     }
 
     @Test
-    void file_of_which_nothing_is_ours_is_taken_only_by_force() throws IOException {
+    void file_without_known_refunds_requires_force() throws IOException {
         Path file = file(HEADER + lines("foreign", 20));
 
-        assertThat(reconcile(file)).contains("of another account", "add --force", "exit 2");
+        assertThat(reconcile(file)).contains("from another account", "add --force", "exit 2");
         assertThat(stored("foreign")).isZero();
-        assertThat(reconcile(file, "--force")).contains("[not_in_books]: 20,", "forced   although it seems", "exit 1");
+        assertThat(reconcile(file, "--force"))
+                .contains("[not_in_books]: 20,", "forced    although the file seems", "exit 1");
         assertThat(reconcile(file)).contains("[not_in_books]: 20,");
     }
 
     @Test
-    void wrong_option_and_wrong_number_of_refunds_are_rejected_before_anything_is_stored() throws IOException {
+    void wrong_option_or_refund_count_stores_nothing() throws IOException {
         Path file = file(HEADER + lines("counted", 3));
 
         assertThat(reconcile(file, "--since", "monday")).contains("--since must be", "exit 2");
         assertThat(reconcile(file, "--explain", "re_counted0", "--reason", " ")).contains("--reason must", "exit 2");
-        assertThat(reconcile(file, "--refunds", "6")).contains("it has 3 refunds, and you expect 6", "exit 2");
+        assertThat(reconcile(file, "--refunds", "6")).contains("the file has 3 refunds, but you expected 6", "exit 2");
         assertThat(stored("counted")).isZero();
-        assertThat(reconcile(file, "--refunds", "3")).contains("does not show whether it is complete", "exit 1");
-        assertThat(reconcile(file, "--refunds", "6")).contains("you expect 6");
+        assertThat(reconcile(file, "--refunds", "3")).contains("does not show whether the file is complete", "exit 1");
+        assertThat(reconcile(file, "--refunds", "6")).contains("you expected 6");
     }
 
     @Test
-    void file_in_big5_is_rejected_whole_even_if_only_its_last_line_shows_it() throws IOException {
+    void rejects_entire_file_with_big5_encoded_last_line() throws IOException {
         String text = HEADER + lines("big5-", 2_000) + ",re_退款,900,TWD,succeeded\n";
         Path file = Files.write(home.resolve("big5.csv"), text.getBytes(Charset.forName("Big5")));
 
-        assertThat(reconcile(file)).contains("not UTF-8", "CSV UTF-8", "exit 2");
+        assertThat(reconcile(file)).contains("not valid UTF-8", "CSV UTF-8", "exit 2");
         assertThat(stored("big5-")).isZero();
     }
 
     @Test
-    void upload_that_breaks_off_at_the_end_of_a_line_stores_nothing() throws IOException {
+    void interrupted_upload_stores_nothing() throws IOException {
         String half = HEADER + lines("killed", 3);
         String login =
                 Base64.getEncoder().encodeToString(("ann:" + ReviewApiFixture.SECRET).getBytes(StandardCharsets.UTF_8));

@@ -51,8 +51,8 @@ class StatementTest {
 
     @ParameterizedTest
     @CsvSource({"STRIPE,acct_1/test", "ADYEN,ShopEU", "PAYPAL,SHOPPAYPAL123"})
-    void each_seeded_fault_is_found_by_its_name_and_lines_that_agree_are_no_evidence(
-            SampleFormat format, String account, @TempDir Path folder) throws IOException, SQLException {
+    void reports_each_seeded_difference_by_type(SampleFormat format, String account, @TempDir Path folder)
+            throws IOException, SQLException {
         SeededDay day = new SeededDay(format, format.word(), account);
         Path file = folder.resolve("report.csv");
         day.write(fixture.access, file, 1_200, 24);
@@ -65,7 +65,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_that_came_back_before_it_was_booked_is_named_as_ours() throws SQLException {
+    void recognizes_refund_returned_before_being_recorded_as_paid() throws SQLException {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
                 INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state, proven)
@@ -80,7 +80,7 @@ class StatementTest {
     }
 
     @Test
-    void overlapping_reports_are_not_twice_but_a_second_entry_in_another_file_is() throws SQLException {
+    void detects_duplicate_entry_but_allows_overlapping_reports() throws SQLException {
         book("lap", "succeeded", TEN_EUROS, 3);
         long balance = upload(refund("txn_lap", "lap", 3));
         long payout = upload(charge(4) + refund("txn_lap", "lap", 3));
@@ -91,7 +91,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_in_no_file_is_not_yet_then_missing_also_in_later_files_until_one_has_it() throws SQLException {
+    void refund_is_eventually_reported_missing_until_file_lists_it() throws SQLException {
         book("slow-old", "succeeded", TEN_EUROS, 8);
         book("slow-young", "succeeded", TEN_EUROS, 6);
         book("slow-later", "succeeded", TEN_EUROS, 4);
@@ -105,7 +105,7 @@ class StatementTest {
     }
 
     @Test
-    void since_leaves_out_what_is_older_in_the_file_and_in_the_books() throws SQLException {
+    void since_parameter_excludes_older_lines_and_refunds() throws SQLException {
         book("since-booked", "succeeded", TEN_EUROS, 14);
         book("since-agreeing", "succeeded", TEN_EUROS, 15);
         long file = upload(refund("txn_s", "since-unknown", 15) + refund("txn_t", "since-agreeing", 15) + charge(10));
@@ -119,8 +119,7 @@ class StatementTest {
     }
 
     @Test
-    void amount_that_the_file_has_only_in_the_payouts_currency_is_no_mismatch_and_is_counted_as_not_compared()
-            throws SQLException {
+    void amount_in_payout_currency_is_not_compared() throws SQLException {
         book("yen", "succeeded", new Money(1_600, "JPY"), 2);
 
         upload(charge(3) + refund("txn_yen", "yen", 2));
@@ -131,7 +130,7 @@ class StatementTest {
     }
 
     @Test
-    void failed_refund_is_open_until_a_later_file_has_its_return() {
+    void failed_refund_stays_open_until_file_shows_return() {
         long paid = upload(refund("txn_out", "undone", 2));
         assertThat(differences(paid, "undone")).containsExactly("not_in_books open");
 
@@ -141,7 +140,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_whose_lines_are_in_two_batches_is_one_difference() throws SQLException {
+    void refund_split_across_settlement_batches_is_one_difference() throws SQLException {
         book("far", "succeeded", TEN_EUROS, 2);
         String between = IntStream.range(0, SettlementFiles.CHUNK_SIZE / 2)
                 .mapToObj(i -> refund("txn_out" + i, "gap" + i, 2) + "txn_in" + i + ",,refund_failure,re_gap" + i
@@ -154,8 +153,7 @@ class StatementTest {
     }
 
     @Test
-    void explanation_needs_the_open_difference_that_was_seen_and_a_reviewer_and_hides_no_later_one()
-            throws SQLException {
+    void explanation_applies_only_to_difference_reviewer_saw() throws SQLException {
         book("told", "succeeded", new Money(1_001, "EUR"), 2);
         long file = upload(refund("txn_told", "told", 2));
         String path = PATH + file + "/explanations";
@@ -180,8 +178,7 @@ class StatementTest {
 
     @ParameterizedTest
     @CsvSource({"failed,not_in_books open", "returned,came_back open"})
-    void handwritten_line_does_not_keep_a_payout_from_being_looked_up_or_close_its_difference(
-            String status, String difference) throws SQLException {
+    void handwritten_line_does_not_hide_real_payout(String status, String difference) throws SQLException {
         String name = "silenced-" + status;
         book(name, "failed", TEN_EUROS, 2);
         String plain =
@@ -197,7 +194,7 @@ class StatementTest {
     }
 
     @Test
-    void returns_amount_and_repetition_are_compared() throws SQLException {
+    void detects_wrong_amount_or_duplicate_in_returns() throws SQLException {
         book("short", "returned", TEN_EUROS, 3);
         book("double", "returned", TEN_EUROS, 3);
 
@@ -215,7 +212,7 @@ class StatementTest {
     }
 
     @Test
-    void return_of_a_refund_from_before_the_period_is_missing() throws SQLException {
+    void reports_missing_return_of_refund_from_earlier_period() throws SQLException {
         book("ancient", "returned", TEN_EUROS, 90);
         fixture.sql
                 .sql(
@@ -226,7 +223,7 @@ class StatementTest {
     }
 
     @Test
-    void refunds_from_before_and_after_the_period_are_shown_apart_from_its_totals() throws SQLException {
+    void totals_exclude_refunds_outside_period() throws SQLException {
         Money francs = new Money(700, "CHF");
         book("apart-before", "succeeded", francs, 69);
         book("apart-within", "succeeded", francs, 65);
@@ -241,7 +238,7 @@ class StatementTest {
     }
 
     @Test
-    void file_whose_storing_stopped_counts_for_nothing_until_it_is_brought_again() throws SQLException {
+    void partly_stored_file_is_ignored_until_uploaded_again() throws SQLException {
         book("half-1", "succeeded", TEN_EUROS, 11);
         book("half-2", "succeeded", TEN_EUROS, 11);
         long other = upload(charge(12) + charge(10));
@@ -258,7 +255,7 @@ class StatementTest {
     }
 
     @Test
-    void file_that_was_stored_before_a_crash_becomes_evidence_without_being_brought_again() {
+    void file_stored_before_crash_is_processed_without_reupload() {
         long stored = crashAfterFirstLine("stored", 1, "re_left");
         files.markStored(stored);
 

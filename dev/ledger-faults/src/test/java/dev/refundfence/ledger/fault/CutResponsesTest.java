@@ -31,7 +31,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void cut_response_sends_no_byte_though_the_money_moved() throws IOException {
+    void dropped_response_sends_nothing_but_money_moves() throws IOException {
         client.plan("{'do':'cut_response','for_key':'refund-1','times':1}");
         assertThat(rawRefund("refund-1")).isEmpty();
         assertThat(client.balance()).isEqualTo(600);
@@ -39,12 +39,12 @@ class CutResponsesTest {
     }
 
     @Test
-    void uncut_response_is_seen_by_the_same_eyes() throws IOException {
+    void response_arrives_normally_without_fault() throws IOException {
         assertThat(rawRefund("refund-1")).startsWith("HTTP/1.1 200").contains("\"refunded_minor\":100");
     }
 
     @Test
-    void response_is_cut_once_and_the_same_request_is_then_answered_as_a_replay() {
+    void retry_after_dropped_response_is_replayed() {
         client.plan("{'do':'cut_response','for_key':'refund-1','times':1}");
         assertThatThrownBy(() -> client.refund("refund-1")).isInstanceOf(UncheckedIOException.class);
         assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
@@ -53,7 +53,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void every_third_executed_refund_loses_its_response_and_replays_do_not_count() {
+    void drops_every_third_response_excluding_replays() {
         client.plan("{'do':'cut_response','every':3}");
         List<Integer> cut = new ArrayList<>();
         for (int i = 1; i <= 5; i++) {
@@ -67,7 +67,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void plan_without_faults_turns_it_off() {
+    void empty_plan_disables_faults() {
         client.plan("{'do':'cut_response','every':1}");
         assertThat(isCut("refund-1")).isTrue();
         client.plan("");
@@ -75,7 +75,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void requests_that_are_rejected_are_not_cut() {
+    void responses_to_rejected_requests_are_not_dropped() {
         client.plan("{'do':'cut_response','every':1}");
         assertThat(client.caller().refund("refund-1", "pay-1", 0).code()).isEqualTo("amount_invalid");
         assertThat(client.injected()).isZero();

@@ -42,14 +42,14 @@ class FaultPlanTest {
             {'do':'wrong_amount','every':1,'by_minor':'1'}       | the field faults.[0].by_minor is missing or must be
             {'do':'answer_500','evry':1}                         | the field faults.[0].evry is not known
             """)
-    void fault_that_is_not_understood_is_rejected_by_name(String fault, String rejection) {
+    void unknown_fault_error_includes_its_name(String fault, String rejection) {
         assertThatThrownBy(() -> plan("{'faults':[" + fault + "]}"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining(rejection);
     }
 
     @Test
-    void plan_with_a_null_among_its_faults_or_with_too_many_is_rejected() {
+    void rejects_null_or_too_many_faults() {
         assertThatThrownBy(() -> plan("{'faults':[null]}")).isInstanceOf(ProblemException.class);
         String many = "{'do':'answer_500','every':1},".repeat(101);
         assertThatThrownBy(() -> plan("{'faults':[" + many.substring(0, many.length() - 1) + "]}"))
@@ -57,7 +57,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void same_seed_strikes_the_same_requests_whatever_their_order() {
+    void same_seed_affects_same_requests_in_any_order() {
         List<String> forwards = injected(7, IntStream.range(0, 200).toArray());
         List<String> backwards =
                 injected(7, IntStream.range(0, 200).map(i -> 199 - i).toArray());
@@ -68,7 +68,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void same_key_has_a_new_chance_each_time() {
+    void fault_probability_applies_to_each_retry() {
         FaultPlan plan = plan("{'seed':7,'faults':[{'do':'answer_500','probability':0.5}]}");
         long injected = IntStream.range(0, 100)
                 .filter(i -> applies(plan, new CandidateRequest("refund-1", "pay-1", true)))
@@ -77,7 +77,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void seed_that_is_not_given_is_chosen_and_told() {
+    void missing_seed_is_generated_and_reported() {
         assertThat(IntStream.range(0, 20)
                         .mapToObj(i -> plan("{'faults':[]}").toResponse().seed())
                         .distinct())

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class FaultsEndpointTest {
 
     @Test
-    void without_a_profile_it_does_not_exist_and_nobody_but_this_machine_gets_in() {
+    void endpoint_is_disabled_without_fault_profile() {
         try (TestLedger ledger = TestLedger.start(DatabaseServer.shared().freshSchema())) {
             LedgerClient caller = LedgerClient.fresh(ledger);
             assertThat(caller.get("/ledger/_faults").code()).isEqualTo("not_found");

@@ -48,7 +48,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void answer_500_comes_after_the_money_moved_and_so_often_as_was_said() {
+    void injects_500_after_money_moves() {
         client.plan("{'do':'answer_500','for_key':'refund-1','times':2}");
         assertThat(client.refund("refund-1").status()).isEqualTo(500);
         assertThat(client.refund("refund-1").code()).isEqualTo("fault_on_request");
@@ -59,7 +59,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void answer_502_is_a_page_for_people() {
+    void injected_502_is_html_page() {
         client.plan("{'do':'answer_502','for_ref_tx':'pay-1'}");
         Response response = client.refund("refund-1");
         assertThat(response.status()).isEqualTo(502);
@@ -69,7 +69,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void answer_429_says_when_to_come_again_and_executes_nothing() {
+    void injected_429_has_retry_after_and_executes_nothing() {
         client.plan("{'do':'answer_429','for_key':'refund-1','times':1}");
         Response response = client.refund("refund-1");
         assertThat(response.status()).isEqualTo(429);
@@ -79,7 +79,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void wrong_amount_is_told_and_not_booked() {
+    void wrong_amount_is_reported_but_not_recorded() {
         client.plan("{'do':'wrong_amount','for_key':'refund-1','by_minor':-1}");
         Response response = client.refund("refund-1");
         assertThat(response.number("amount_minor")).isEqualTo(99);
@@ -89,7 +89,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void delay_before_is_waited_out_before_anything_is_booked_and_holds_up_nobody() {
+    void delay_before_commit_blocks_no_other_request() {
         client.plan("{'do':'delay_before','for_key':'refund-1','ms':" + LONG + "}");
         CompletableFuture<Response> slow = inDelay("refund-1");
         assertThat(client.refund("refund-2").text("status")).isEqualTo("OK");
@@ -98,7 +98,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void delay_after_is_waited_out_after_the_commit_and_holds_up_nobody() {
+    void delay_after_commit_blocks_no_other_request() {
         client.plan("{'do':'delay_after','for_key':'refund-1','ms':" + LONG + "}");
         CompletableFuture<Response> slow = inDelay("refund-1");
         assertThat(client.status("refund-1")).isEqualTo("OK");
@@ -107,7 +107,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void second_delay_of_a_plan_that_is_over_is_not_begun() {
+    void clearing_plan_skips_remaining_delays() {
         String delay = "{'do':'delay_before','for_key':'refund-1','ms':" + LONG + "}";
         client.plan(delay + "," + delay);
         CompletableFuture<Response> slow = inDelay("refund-1");
@@ -116,14 +116,14 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void delay_ends() {
+    void request_completes_after_delay() {
         client.plan("{'do':'delay_before','every':1,'ms':1},{'do':'delay_after','every':1,'ms':1}");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
         assertThat(client.injected()).isEqualTo(1);
     }
 
     @Test
-    void hidden_refund_is_in_no_lookup_until_the_plan_ends() {
+    void lookups_miss_hidden_refund_until_plan_ends() {
         client.plan("{'do':'hide','for_key':'refund-1'}");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
         client.refund("refund-2");
@@ -137,7 +137,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void hidden_refund_is_not_betrayed_by_a_lookup_for_its_headers() {
+    void head_request_does_not_reveal_hidden_refund() {
         client.plan("{'do':'hide','for_key':'refund-1'}");
         client.refund("refund-1");
         String path = "/ledger/v1/transactions/refund-1";
@@ -147,7 +147,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void lookups_have_faults_of_their_own() {
+    void lookups_support_their_own_faults() {
         client.refund("refund-1");
         client.plan("{'do':'answer_500','on':'lookup','for_key':'refund-1','times':1},"
                 + "{'do':'answer_429','on':'lookup','for_key':'refund-1','times':1}");
@@ -162,7 +162,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void lookups_tell_wrong_amounts_one_by_one_and_in_a_list() {
+    void lookups_and_lists_report_wrong_amounts() {
         client.refund("refund-1");
         client.refund("refund-2");
         client.plan("{'do':'wrong_amount','on':'lookup','for_key':'refund-2'}");
@@ -173,7 +173,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void faults_of_one_request_follow_each_other_and_one_that_ends_it_is_the_last() {
+    void first_terminal_fault_skips_later_faults() {
         client.plan("{'do':'answer_500','for_key':'refund-1'},{'do':'answer_502','for_key':'refund-1'}");
         assertThat(client.refund("refund-1").status()).isEqualTo(500);
         assertThat(client.caller()
@@ -186,7 +186,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void debits_and_settlements_have_no_faults() {
+    void faults_do_not_affect_debits_or_settlements() {
         client.plan("{'do':'answer_500','every':1},{'do':'answer_429','probability':1}");
         assertThat(client.caller().debit("pay-2", 10).status()).isEqualTo(200);
         assertThat(client.caller().settle("settle-2", "pay-2").status()).isEqualTo(200);

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class FaultyWebhookSenderTest {
 
     @Test
-    void response_that_waits_already_goes_on_when_the_webhook_arrives_and_not_when_it_could_have_been_tried()
-            throws InterruptedException {
+    void waiting_response_resumes_when_webhook_is_delivered() throws InterruptedException {
         FaultyWebhookSender sender = new FaultyWebhookSender((webhook, event) -> new WebhookSender.Delivered());
         sender.setFault("refund-1", FaultKind.WEBHOOK_FIRST);
         Thread response = Thread.ofPlatform().start(() -> sender.awaitDeliveryIfWebhookFirst("refund-1"));

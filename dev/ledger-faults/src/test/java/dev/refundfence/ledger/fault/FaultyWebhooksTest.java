@@ -49,7 +49,7 @@ class FaultyWebhooksTest {
     }
 
     @Test
-    void webhook_first_has_arrived_when_the_response_comes() {
+    void webhook_can_arrive_before_response() {
         callAs("first");
         client.plan("{'do':'webhook_first','for_key':'first-1'}");
         client.refund("first-1");
@@ -57,7 +57,7 @@ class FaultyWebhooksTest {
     }
 
     @Test
-    void webhook_that_is_never_sent_leaves_room_for_the_next_one() throws InterruptedException {
+    void dropped_webhook_does_not_block_next_webhook() throws InterruptedException {
         callAs("never");
         client.plan("{'do':'webhook_never','for_key':'never-1'}");
         client.refund("never-1");
@@ -67,7 +67,7 @@ class FaultyWebhooksTest {
     }
 
     @Test
-    void webhook_comes_twice_under_one_id() throws InterruptedException {
+    void duplicate_webhook_has_same_id() throws InterruptedException {
         callAs("twice");
         client.plan("{'do':'webhook_twice','for_key':'twice-1'}");
         client.refund("twice-1");

@@ -51,7 +51,7 @@ public final class StrictBinder {
                 .describe(ConfigurationPropertyName.of(group)::isAncestorOf, rejected));
     }
 
-    /** The errors so far. Each begins with its key and says the fix. */
+    /** The errors so far. Each starts with the setting's key and gives the fix. */
     public List<String> errors() {
         return errors.stream().distinct().toList();
     }
@@ -114,9 +114,8 @@ public final class StrictBinder {
                     .anyMatch(entry -> entry.strip().matches(misread));
         }
 
-        // Either value would let the service start with a secret that nobody else has, or that anybody can guess. A
-        // value
-        // of several lines, such as a certificate, may end with a line break.
+        // A trailing line break would silently change a secret, and an unresolved placeholder would become a secret
+        // that anybody can guess. A multi-line value, such as a certificate, may end with a line break.
         @Override
         public Object onSuccess(
                 ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
@@ -144,7 +143,7 @@ public final class StrictBinder {
         }
 
         private void reject(ConfigurationPropertyName name, Bindable<?> target) {
-            // A rejected entry leaves a gap in its list, which is no second error.
+            // A rejected entry leaves a gap in its list, which should not be reported as a second error.
             if (rejected.stream().noneMatch(name::isAncestorOf)) {
                 errors.add(typeError(name, target));
             }

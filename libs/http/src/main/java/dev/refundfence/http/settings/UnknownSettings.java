@@ -32,7 +32,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  */
 final class UnknownSettings {
 
-    // Beyond this, a name that does not begin with our prefix is taken to belong to another program.
+    // A name without our prefix that has more typos than this is assumed to belong to another program.
     private static final int MAX_TYPOS = 2;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)");
@@ -109,7 +109,7 @@ final class UnknownSettings {
         return read;
     }
 
-    /** Also true if the prefix itself is misspelt, or if a file lacks it, as after a wrong indentation in YAML. */
+    /** Also true if the prefix itself is misspelt, or if a file omits it, as after a wrong indentation in YAML. */
     private boolean isMeantForUs(ConfigurationPropertyName name, boolean isEnvironment) {
         String first = name.getElement(0, ConfigurationPropertyName.Form.UNIFORM);
         if (first.equals(known.prefix())) {
@@ -142,14 +142,14 @@ final class UnknownSettings {
     }
 
     private String error(ConfigurationProperty given, boolean isEnvironment) {
-        // Cut, because --refunds.db.password:secret is all name.
+        // Truncate the name, because in --refunds.db.password:secret the secret is parsed as part of the name.
         String name = spelling(given).replaceFirst("(?s)[^\\w.\\[\\]-].*", "");
         boolean lacksPrefix = known.isTopLevel(given.getName().getElement(0, ConfigurationPropertyName.Form.UNIFORM));
         String key = known.nearest(lacksPrefix ? known.prefix() + "." + name : name);
         String nearest = isEnvironment ? KnownSettings.variableName(key) : key;
         boolean isEntryOfKnownList = key.endsWith("]") && distance(name, key) == 0;
         return nearest.equals(name) || isEntryOfKnownList
-                ? name + " is not read: give it once, as key=value, and number a list from 0 without gaps"
+                ? name + " is ignored: set it only once, as key=value, and number a list from 0 without gaps"
                 : name + " is not a setting; the nearest one is " + nearest;
     }
 

@@ -32,7 +32,10 @@ public final class PollingTask {
         scheduler.initialize();
     }
 
-    /** Runs {@code step} at once, again at once whenever it returns true, and otherwise after {@code pause}. Call it once. */
+    /**
+     * Runs {@code step} immediately. Repeats it immediately whenever it returns true, and otherwise after {@code pause}. Call this method
+     * once.
+     */
     public void start(Duration pause, BooleanSupplier step) {
         var unused = scheduler.scheduleWithFixedDelay(() -> repeatWhileBusy(step), pause);
     }
@@ -44,7 +47,7 @@ public final class PollingTask {
         }
     }
 
-    /** Begins no further step, and lets one in progress finish. Returns immediately. */
+    /** Starts no further step, and lets one in progress finish. Returns immediately. */
     public void stop() {
         scheduler.initiateShutdown();
     }

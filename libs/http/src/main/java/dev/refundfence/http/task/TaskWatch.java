@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Knows which background tasks hang, and which end with an {@link Error}. An exception does not count, because an outage of the database
- * causes one in every run. Thread-safe.
+ * Tracks which background tasks hang or keep throwing an {@link Error}. Exceptions do not count, because a database outage causes one in
+ * every run. Thread-safe.
  */
 public final class TaskWatch {
 
@@ -63,8 +63,10 @@ public final class TaskWatch {
         }
     }
 
-    /** The sorted names of the tasks that threw an {@link Error} over a minute ago, and again in every run since. A task that runs
-     * once an hour is not named for one Error. */
+    /**
+     * The sorted names of the tasks that threw an {@link Error} over a minute ago, and again in every run since. A single Error is not
+     * enough, even for a task that runs only once an hour.
+     */
     public List<String> failing() {
         return errorsInARow.entrySet().stream()
                 .filter(task ->
@@ -84,7 +86,7 @@ public final class TaskWatch {
                 .toList();
     }
 
-    /** Lets the limits of the runs in progress begin again, because the runs may be waiting for a service that is away. */
+    /** Restarts the time limits of the runs in progress, because they may be waiting for a service that is unavailable. */
     public void restartLimits() {
         runs.forEach(run -> run.since = nanoClock.getAsLong());
     }

@@ -40,9 +40,9 @@ public final class HttpWebhookSender implements WebhookSender {
             response.body().close();
             return response.statusCode() / 100 == 2 ? new Delivered() : new Failed("HTTP " + response.statusCode());
         } catch (HttpTimeoutException slow) {
-            return new Failed("no answer within " + timeout.toSeconds() + " s");
+            return new Failed("no response within " + timeout.toSeconds() + " s");
         } catch (IOException broken) {
-            return new Failed("no answer: " + broken.getClass().getSimpleName());
+            return new Failed("no response: " + broken.getClass().getSimpleName());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return new Failed("interrupted");

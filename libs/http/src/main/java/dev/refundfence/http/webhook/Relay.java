@@ -41,14 +41,14 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
                 page.forEach(event -> deliveries.add(threads.submit(() -> deliver(event))));
             }
             for (Future<?> delivery : deliveries) {
-                // Whoever watches this task must see an Error of a delivery's own thread.
+                // Rethrow an Error from a delivery thread, so that TaskWatch notices it.
                 if (delivery.state() == Future.State.FAILED && delivery.exceptionNow() instanceof Error error) {
                     throw error;
                 }
             }
             return !page.isEmpty();
         } catch (RuntimeException failure) {
-            logFailure("Webhook events of " + receiver + " cannot be read now", failure);
+            logFailure("Webhook events for " + receiver + " could not be loaded", failure);
             return false;
         }
     }
@@ -61,7 +61,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
             }
         } catch (RuntimeException failure) {
             // The delivery's result was not stored, so the event is due again after LEASE, even if it arrived.
-            logFailure("Webhook event " + event.id() + " of " + receiver + " will be sent again", failure);
+            logFailure("Webhook event " + event.id() + " for " + receiver + " will be sent again", failure);
         }
     }
 
@@ -79,7 +79,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
         if (delay.isPresent()) {
             events.retryLater(event, error, delay.get());
             LOG.warn(
-                    "Webhook event {} of {} not delivered (try {}): {}; again in {}",
+                    "Webhook event {} for {} was not delivered (attempt {}): {}; retrying in {}",
                     event.id(),
                     receiver,
                     event.tries(),
@@ -87,7 +87,12 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
                     delay.get());
         } else {
             events.markDead(event, error);
-            LOG.error("Webhook event {} of {} given up after {} tries: {}", event.id(), receiver, event.tries(), error);
+            LOG.error(
+                    "Webhook event {} for {} is undeliverable after {} attempts: {}",
+                    event.id(),
+                    receiver,
+                    event.tries(),
+                    error);
         }
     }
 

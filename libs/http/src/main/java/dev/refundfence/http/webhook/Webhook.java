@@ -39,7 +39,7 @@ public final class Webhook {
         try {
             return new Webhook(address, new com.standardwebhooks.Webhook(secret));
         } catch (EmptyWebhookSecretException empty) {
-            throw new IllegalArgumentException("a webhook's secret is not empty", empty);
+            throw new IllegalArgumentException("a webhook secret must not be empty", empty);
         }
     }
 
@@ -58,7 +58,7 @@ public final class Webhook {
     }
 
     private static IllegalArgumentException badAddress(@Nullable Exception why) {
-        return new IllegalArgumentException("must be an http or https address without user and fragment", why);
+        return new IllegalArgumentException("must be an http or https URL without credentials or a fragment", why);
     }
 
     @Override

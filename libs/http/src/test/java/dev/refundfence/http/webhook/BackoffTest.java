@@ -12,12 +12,12 @@ class BackoffTest {
 
     @ParameterizedTest
     @CsvSource({"1, PT5S", "2, PT10S", "3, PT20S", "10, PT42M40S", "11, PT1H", "12, PT1H", "100000, PT1H"})
-    void wait_doubles_up_to_an_hour(int tries, Duration delay) {
+    void delay_doubles_up_to_one_hour(int tries, Duration delay) {
         assertThat(Backoff.nextDelay(tries, Duration.ZERO)).contains(delay);
     }
 
     @Test
-    void event_that_would_be_older_than_three_days_is_given_up() {
+    void gives_up_after_three_days() {
         Duration lastChance = Backoff.MAX_RETRY_AGE.minusHours(1);
         assertThat(Backoff.nextDelay(80, lastChance)).isPresent();
         assertThat(Backoff.nextDelay(80, lastChance.plusSeconds(1))).isEmpty();

@@ -15,14 +15,14 @@ class WebhookTest {
     @ValueSource(
             strings = {"", "hook", "ftp://a/hook", "http:///hook", "http://user:pw@a/hook", "http://a/h#b", "http://a b"
             })
-    void invalid_address_is_rejected_without_being_printed(String url) {
+    void invalid_url_is_rejected_without_being_printed(String url) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Webhook.parseAddress(url))
-                .withMessage("must be an http or https address without user and fragment");
+                .withMessage("must be an http or https URL without credentials or a fragment");
     }
 
     @Test
-    void neither_address_nor_secret_is_printed() {
+    void url_and_secret_are_never_printed() {
         assertThat(Webhook.of(Webhook.parseAddress("http://a/token"), WebhookSecret.decode("whsec_" + base64(32))))
                 .hasToString("Webhook[hidden]");
     }

@@ -54,15 +54,19 @@ public abstract class Report {
         return null;
     }
 
-    /** After {@link #readAll}: why the file may be incomplete or of another account, or null. Throws if it is certainly incomplete. */
+    /**
+     * Returns a warning if the file may be incomplete or for another account, or else null. Throws if the file is certainly incomplete.
+     * Call it after {@link #readAll}.
+     */
     public final @Nullable String warning() {
         String incomplete = incompletenessWarning();
         if (configuredAccount.isEmpty() || accountInFile.isEmpty() || accountInFile.equals(configuredAccount)) {
             return incomplete;
         }
         return Truncate.text(
-                "it is of the account " + ReportCells.quoted(accountInFile) + ", and this provider's is named "
-                        + ReportCells.quoted(configuredAccount) + (incomplete == null ? "" : "; and " + incomplete),
+                "the file is for account " + ReportCells.quoted(accountInFile)
+                        + ", but this provider is configured for account " + ReportCells.quoted(configuredAccount)
+                        + (incomplete == null ? "" : "; also, " + incomplete),
                 MAX_MESSAGE_LENGTH);
     }
 
@@ -131,14 +135,14 @@ public abstract class Report {
         return latestTime;
     }
 
-    /** Remembers the merchant account that a row names, if any. Throws if an earlier row has named another. */
+    /** Records the merchant account of a row, if it has one. Throws if an earlier row had a different account. */
     protected final void requireSameAccountInAllRows(String account) {
         if (accountInFile.isEmpty()) {
             accountInFile = account;
         } else if (!account.isEmpty() && !account.equals(accountInFile)) {
             throw new IllegalArgumentException(
-                    "it is of the account " + ReportCells.quoted(account) + ", and the rows above of "
-                            + ReportCells.quoted(accountInFile) + "; download the report of one account alone");
+                    "this row is for account " + ReportCells.quoted(account) + ", but earlier rows are for "
+                            + ReportCells.quoted(accountInFile) + "; download a report for a single account");
         }
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReportCells {
 
     static final String SPREADSHEET_ADVICE =
-            "; upload the file as it was downloaded, because a spreadsheet changes such values when it saves";
+            "; upload the original download, because saving it in a spreadsheet can change these values";
 
     private static final Pattern ID_PATTERN = Pattern.compile("\\p{Graph}{1,255}");
     // A spreadsheet turns an id of many digits into a number such as 8.5E+15, and loses the last digits.
@@ -39,10 +39,10 @@ public final class ReportCells {
     public static String id(CsvRow row, String column) {
         String text = row.text(column);
         if (SCIENTIFIC_NOTATION.matcher(text).matches()) {
-            throw invalid(row, column, "an id with all its digits" + SPREADSHEET_ADVICE);
+            throw invalid(row, column, "a complete ID, not scientific notation" + SPREADSHEET_ADVICE);
         }
         if (!ID_PATTERN.matcher(text).matches()) {
-            throw invalid(row, column, "an id of 1 to 255 printable characters without blanks");
+            throw invalid(row, column, "an ID of 1 to 255 printable characters without spaces");
         }
         return text;
     }
@@ -76,7 +76,8 @@ public final class ReportCells {
             throw invalid(
                     row,
                     column,
-                    "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + SPREADSHEET_ADVICE);
+                    "formatted like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency))
+                            + SPREADSHEET_ADVICE);
         }
         return toPositiveMoney(row, column, major.abs(), currency);
     }
@@ -115,11 +116,11 @@ public final class ReportCells {
     }
 
     private static String invalidTimeMessage(String name, String text) {
-        return name + " is " + quoted(text) + " and must be like 2026-12-23 09:26:31" + SPREADSHEET_ADVICE;
+        return name + " is " + quoted(text) + " but must look like 2026-12-23 09:26:31" + SPREADSHEET_ADVICE;
     }
 
     public static IllegalArgumentException invalid(CsvRow row, String column, String rule) {
-        return new IllegalArgumentException(column + " is " + quoted(row.text(column)) + " and must be " + rule);
+        return new IllegalArgumentException(column + " is " + quoted(row.text(column)) + " but must be " + rule);
     }
 
     public static String quoted(String text) {

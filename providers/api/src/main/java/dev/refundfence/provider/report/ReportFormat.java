@@ -30,7 +30,7 @@ public abstract class ReportFormat {
         return name;
     }
 
-    /** For people, such as "Adyen's settlement details report". */
+    /** Returns a human-readable title, such as "Adyen's settlement details report". */
     public final String title() {
         return title;
     }
@@ -40,7 +40,7 @@ public abstract class ReportFormat {
         return recogniser.test(header);
     }
 
-    /** Whether a file of this format has a closing row, by which a cut-off file can be detected. */
+    /** Whether files in this format end with a closing row, which makes it possible to detect a truncated file. */
     public boolean hasEndMarker() {
         return false;
     }

@@ -16,14 +16,14 @@ final class AdyenAmounts {
 
     private AdyenAmounts() {}
 
-    /** Throws {@link IllegalArgumentException} if Adyen cannot express the amount. */
+    /** Throws {@link IllegalArgumentException} if Adyen does not support the amount the amount. */
     static long toWire(Money amount) {
         try {
             return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
                     .movePointRight(wireDecimals(amount.currency()))
                     .longValueExact();
         } catch (ArithmeticException inexact) {
-            throw new IllegalArgumentException("Adyen cannot express " + amount, inexact);
+            throw new IllegalArgumentException("Adyen does not support the amount " + amount, inexact);
         }
     }
 

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Why Adyen has rejected a refund that it had received. Its webhook gives a sentence and no code, so the first pattern that is found in
- * the sentence decides. A reworded sentence is {@link #REFUND_DECLINED}, which an operator must read. {@code docs/providers/adyen.md} lists
- * the sentences.
+ * the sentence decides. A reworded sentence is {@link #REFUND_DECLINED}, which an operator must read.
  */
 enum AdyenDecline {
     CHARGE_REFUNDED_AND_DISPUTED("refunded.*disputed|disputed.*refunded", ReviewReason.PAYMENT_DISPUTED),

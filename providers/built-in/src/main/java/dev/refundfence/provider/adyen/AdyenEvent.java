@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interprets one item of an Adyen webhook. {@code pspReference} is Adyen's id of what the item is about, and {@code originalReference} that
- * of its payment. {@code docs/providers/adyen.md} lists what each event code means.
+ * of its payment. {@code docs/providers/adyen.md} lists the events that the webhook needs.
  */
 record AdyenEvent(Json item) {
 

@@ -23,9 +23,8 @@ public final class AdyenProvider extends BuiltInProvider {
 
     private static final URI TEST_BASE_URL = URI.create("https://checkout-test.adyen.com");
 
-    // Adyen has no API to look a refund up. After a lost response we can only resend, and only a webhook says whether
-    // the
-    // refund was paid, so a correctly signed webhook is believed without a lookup.
+    // Adyen has no API for looking up a refund. After a lost response we can only resend, and only a webhook reports
+    // whether the refund was paid. So a correctly signed webhook is trusted without a lookup.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(
                     Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofDays(7), Resend.REPLAYS_ACCEPTED))
@@ -55,18 +54,18 @@ public final class AdyenProvider extends BuiltInProvider {
         if (!ACCOUNT_PATTERN.matcher(settings.account()).matches()) {
             errors.add("account must be the merchant account and its mode, for example ShopECOM/test or ShopECOM/live");
         } else if (isLive(settings) ? host.equals(TEST_BASE_URL.getHost()) : host.endsWith("-live.adyenpayments.com")) {
-            errors.add("base-url must be of the account's mode: " + TEST_BASE_URL
+            errors.add("base-url must match the account's mode: " + TEST_BASE_URL
                     + ", or https://PREFIX-checkout-live.adyenpayments.com/checkout with your live prefix");
         }
         if (settings.webhookSecrets().isEmpty()) {
             errors.add(
-                    "webhook-secrets must have the webhook's HMAC key, because Adyen tells a result in no other way");
+                    "webhook-secrets must contain the webhook's HMAC key, because Adyen reports refund results only by webhook");
         }
         // Basic authentication is required because the signature covers neither the mode (test or live) nor the event's
         // date, which decides which result of a dispute is the latest.
         if (settings.get("webhook-user").isEmpty()
                 || settings.get("webhook-password").isEmpty()) {
-            errors.add("webhook-user and webhook-password must be those of the webhook's basic authentication");
+            errors.add("webhook-user and webhook-password must match the webhook's basic authentication credentials");
         }
         return errors;
     }

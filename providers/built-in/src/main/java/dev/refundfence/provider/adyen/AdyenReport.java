@@ -92,12 +92,12 @@ public final class AdyenReport extends Report {
     protected @Nullable String incompletenessWarning() {
         return hasSeenClosingRow
                 ? null
-                : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
+                : "the file may be truncated: there is no MerchantPayout or Balancetransfer row after the last refund";
     }
 
     private static SettlementLine parseLine(CsvRow row, Status status, String amount, Instant at) {
         if (row.text(amount).startsWith("-")) {
-            throw ReportCells.invalid(row, amount, "without a sign");
+            throw ReportCells.invalid(row, amount, "an amount without a sign");
         }
         String batch = String.join("", ReportCells.ids(row, "batch number"));
         return new SettlementLine(

@@ -52,20 +52,22 @@ final class AdyenWebhooks implements WebhookReader {
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String given = String.join(",", headers.getOrDefault("authorization", List.of()));
         if (given.isEmpty()) {
-            return new Forged("it has no basic authentication: in Adyen's Customer Area, give the webhook the values of"
-                    + " webhook-user and webhook-password");
+            return new Forged(
+                    "the request has no basic authentication: in Adyen's Customer Area, set the webhook's credentials to"
+                            + " the values of webhook-user and webhook-password");
         }
         if (!MessageDigest.isEqual(expectedAuthorization, bytes(given))) {
             return new Forged(
-                    "its basic authentication is wrong: set webhook-user and webhook-password to the webhook's");
+                    "basic authentication failed: set webhook-user and webhook-password to the credentials configured at Adyen");
         }
         String text = WebhookReader.decodeUtf8(body);
         if (text == null || !text.stripLeading().startsWith("{")) {
-            return new WrongFormat("its body is not JSON: in Adyen's Customer Area, set the webhook's method to JSON");
+            return new WrongFormat("the body is not JSON: in Adyen's Customer Area, set the webhook's method to JSON");
         }
         Json webhook = Json.parse(text);
         if (!webhook.has()) {
-            return new WrongFormat("its JSON is cut off or malformed: let every proxy pass the body on unchanged");
+            return new WrongFormat(
+                    "the JSON is truncated or malformed: make sure that proxies forward the body unchanged");
         }
         List<Json> wrappers = webhook.items("notificationItems");
         if (wrappers == null) {
@@ -73,7 +75,7 @@ final class AdyenWebhooks implements WebhookReader {
             return webhook.has("type") && webhook.has("data")
                     ? WebhookMessage.ofUnhandledType(webhook.string("type"), new AdyenEvent(webhook).unreadable())
                     : new WrongFormat(
-                            "it has no notificationItems: in Adyen's Customer Area, choose a Standard webhook");
+                            "the body has no notificationItems: in Adyen's Customer Area, choose a Standard webhook");
         }
         List<WebhookMessage> messages = wrappers.stream()
                 .map(wrapper -> parseAndVerifyItem(wrapper.object("NotificationRequestItem"), webhook.scalar("live")))
@@ -82,8 +84,8 @@ final class AdyenWebhooks implements WebhookReader {
     }
 
     /**
-     * Parses an item and checks its signature. An item that we can do without is acknowledged even with a bad signature, because
-     * Adyen holds all later events back while one is rejected.
+     * Parses an item and checks its signature. A nonessential item is acknowledged even if its signature is invalid, because Adyen holds
+     * back all later events while one is being rejected.
      */
     private WebhookMessage parseAndVerifyItem(Json item, String mode) {
         WebhookMessage message = parseItem(item, mode);
@@ -91,7 +93,7 @@ final class AdyenWebhooks implements WebhookReader {
             return message;
         }
         String why = item.has("additionalData", "hmacSignature")
-                ? "an item's signature matches none of webhook-secrets: set that to the webhook's HMAC key"
+                ? "an item's signature does not match any configured secret: set webhook-secrets to the webhook's HMAC key"
                 : "an item has no signature: in Adyen's Customer Area, generate an HMAC key, and set webhook-secrets to it";
         return message.isDispensable() ? new Ignored(why) : new Forged(why);
     }

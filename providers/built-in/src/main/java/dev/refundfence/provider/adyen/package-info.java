@@ -1,4 +1,4 @@
-/** The adapter for Adyen. {@code docs/providers/adyen.md} gives the sources of its rules. */
+/** The adapter for Adyen. {@code docs/providers/adyen.md} describes its setup and its assumptions. */
 @NullMarked
 package dev.refundfence.provider.adyen;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What our own wallet ledger guarantees as a provider of refunds. {@code docs/providers/ledger.md} explains each value. */
+/** What our own wallet ledger guarantees as a provider of refunds. */
 public final class LedgerContract {
 
     /** This service and the ledger are in one network, where a connection takes milliseconds or fails. */
@@ -27,9 +27,8 @@ public final class LedgerContract {
     // The ledger never forgets an idempotency key. KeyPromise needs a duration, so ten years stand for "for ever".
     private static final Duration KEY_LIFE = Duration.ofDays(3650);
 
-    // The ledger stores its response to each refund, rejections included, and replays it to a request with the same key
-    // and
-    // body.
+    // The ledger stores its response to each refund, including declines, and replays it for a request with the same key
+    // and body.
     private static final KeyPromise KEY_PROMISE = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEY_LIFE, Resend.REPLAYS_EVERY_RESPONSE);
 

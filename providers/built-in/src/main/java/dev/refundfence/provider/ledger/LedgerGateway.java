@@ -51,12 +51,12 @@ public final class LedgerGateway extends HttpGateway {
 
     @Override
     public void requirePaymentId(String providerPaymentId) {
-        // Asked to refund a debit that it does not know, the ledger stores a cancelled entry under that debit's id.
-        // Debits and refunds share one range of ids, so a debit id shaped like our idempotency keys could block the
+        // When the ledger gets a refund for an unknown debit, it stores a cancelled entry under that debit's ID. Debits
+        // and refunds share one ID space, so a debit ID that looks like one of our idempotency keys could block the
         // refund with that key.
         if (LedgerPayment.of(providerPaymentId).debitId().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
             throw new IllegalArgumentException(
-                    "provider_payment_id must name a debit; this has the form of a refund's key");
+                    "provider_payment_id must identify a debit, but this value looks like a refund's idempotency key");
         }
     }
 
@@ -108,7 +108,7 @@ public final class LedgerGateway extends HttpGateway {
     public ProviderResult find(String providerRefundId) {
         return isTxId(providerRefundId)
                 ? LedgerResponses.findByIdResult(providerRefundId, get(url("transactions/" + providerRefundId)))
-                : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
+                : new ProviderResult(new ProviderOutcome.NotFound("not a valid ledger ID"), null);
     }
 
     /** Fetches the debit and lists its refunds. For a debit that is missing, rejected or of another wallet, the captured amount is zero. */

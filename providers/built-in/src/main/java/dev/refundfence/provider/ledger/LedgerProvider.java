@@ -28,7 +28,7 @@ public final class LedgerProvider extends BuiltInProvider {
         List<String> errors = new ArrayList<>();
         if (settings.get("secret").getBytes(StandardCharsets.UTF_8).length < SigningSecret.MIN_BYTES) {
             errors.add("secret must be the secret shared with the provider, of at least " + SigningSecret.MIN_BYTES
-                    + " bytes; make one with: openssl rand -hex 32");
+                    + " bytes; generate one with: openssl rand -hex 32");
         }
         if (!Caller.isValid(caller(settings))) {
             errors.add("caller must be 1 to 64 characters of a-z 0-9 -");

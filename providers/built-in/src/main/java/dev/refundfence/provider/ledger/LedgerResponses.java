@@ -34,18 +34,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the responses of our wallet ledger to outcomes. The ledger stores each debit (a payment) or refund as an entry, under the request's
- * idempotency key. Three kinds of response to a refund request prove that neither it nor an earlier copy paid, so they are final rejections:
+ * Maps the wallet ledger's responses to outcomes. The ledger stores each debit (a payment) or refund as an entry, under the request's
+ * idempotency key. Three kinds of response prove that neither this request nor an earlier copy paid, so they are final declines:
  *
- * <p><b>{@code NOTHING_TO_REFUND}, {@code EXCEEDS_REFUNDABLE} and {@code ALREADY_SETTLED}.</b> Another provider may respond so because our
- * own earlier request has paid. The ledger would answer a repeat of that request with its stored {@code OK}.
+ * <p><b>{@code NOTHING_TO_REFUND}, {@code EXCEEDS_REFUNDABLE} and {@code ALREADY_SETTLED}.</b> At other providers, such a response can mean
+ * that our own earlier request paid the refund. The ledger would instead replay its stored {@code OK}.
  *
- * <p><b>{@code OK} with {@code refunded_minor} 0.</b> The refund reached the ledger before the debit that it names. The ledger paid
- * nothing, and will reject that debit if it arrives later. We report {@code nothing_to_refund}, not a wrong amount.
+ * <p><b>{@code OK} with {@code refunded_minor} 0.</b> The refund reached the ledger before its debit. The ledger paid nothing, and will
+ * reject the debit if it arrives later. We report {@code nothing_to_refund}, not an amount mismatch.
  *
- * <p><b>A 422 for an invalid request.</b> Had an earlier copy paid, the ledger would have replied with that stored entry. Later copies
- * are invalid too, because a debit's account and currency never change. The exception is {@code idempotency_key_conflict}: a different
- * request has used our key, so the outcome is {@code Unknown} until a lookup shows what that request did.
+ * <p><b>A 422 for an invalid request.</b> If an earlier copy had paid, the ledger would have replayed that entry. Later copies are invalid
+ * too, because a debit's account and currency never change. The exception is {@code idempotency_key_conflict}: a different request used our
+ * key, so the outcome is {@code Unknown} until a lookup shows what that request did.
  */
 final class LedgerResponses {
 
@@ -142,7 +142,7 @@ final class LedgerResponses {
                     yield new ProviderResult(Unknown.unreadable(body.invalidField()), null);
                 }
                 yield entry.txId().equals(id) && !entry.op().equals("REFUND")
-                        ? new ProviderResult(new NotFound("as a refund"), null)
+                        ? new ProviderResult(new NotFound("the ID does not belong to a refund"), null)
                         : ProviderResult.fromFoundRefund(id, toProviderEvent(id, body));
             }
             case 429 -> new ProviderResult(new NotSent("rate_limited", response.retryAfter()), null);
@@ -245,7 +245,7 @@ final class LedgerResponses {
     private ProviderOutcome http404Outcome(LedgerBody body) {
         boolean isFromLedger =
                 action == NextAction.RECONCILE && body.errorCode().equals("not_found");
-        return isFromLedger ? new NotFound("by our key") : unknownOutcome(404, body);
+        return isFromLedger ? new NotFound("by idempotency key") : unknownOutcome(404, body);
     }
 
     private ProviderOutcome invalidRequestOutcome(LedgerBody body) {

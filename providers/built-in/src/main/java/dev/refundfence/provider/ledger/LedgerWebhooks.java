@@ -32,7 +32,7 @@ final class LedgerWebhooks implements WebhookReader {
     /** Each secret is {@code whsec_} and base64. Throws {@link IllegalArgumentException} for a malformed one, without quoting it. */
     LedgerWebhooks(List<String> secrets) {
         if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
-            throw new IllegalArgumentException("must be one, or two while the provider changes from one to the other");
+            throw new IllegalArgumentException("must contain one secret, or two during a rotation");
         }
         verifiers = secrets.stream().map(LedgerWebhooks::verifier).toList();
     }
@@ -51,11 +51,11 @@ final class LedgerWebhooks implements WebhookReader {
         if (!headers.containsKey(ID_HEADER)
                 || !headers.containsKey("webhook-signature")
                 || !time.matches("\\d{1,12}")) {
-            return new Forged("it lacks one of the three Webhook-* headers: let every proxy pass them on");
+            return new Forged("one of the three Webhook-* headers is missing: make sure that proxies forward them");
         }
         String text = WebhookReader.decodeUtf8(body);
         if (text == null) {
-            return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
+            return new Forged("the body is not UTF-8: make sure that proxies forward the body unchanged");
         }
         if (verifiers.stream().anyMatch(verifier -> isSignedBy(verifier, headers, text))) {
             String id = headers.getOrDefault(ID_HEADER, List.of()).getFirst();
@@ -64,8 +64,8 @@ final class LedgerWebhooks implements WebhookReader {
         }
         return new Forged(
                 Math.abs(Instant.now().getEpochSecond() - Long.parseLong(time)) > TOLERANCE_SECONDS
-                        ? "its time is more than five minutes from ours: correct the two servers' clocks"
-                        : "its signature matches none of webhook-secrets: set that to the secret of the ledger's webhook");
+                        ? "the timestamp is more than five minutes off: synchronize the clocks of both servers"
+                        : "the signature does not match any configured secret: set webhook-secrets to the ledger's webhook secret");
     }
 
     private static boolean isSignedBy(Webhook verifier, Map<String, List<String>> headers, String text) {

@@ -60,7 +60,7 @@ final class MollieGateway extends HttpGateway {
     public void requirePaymentId(String providerPaymentId) {
         if (!MollieRefund.PAYMENT_ID.matcher(providerPaymentId).matches()) {
             throw new IllegalArgumentException(
-                    "provider_payment_id must be the id of a Mollie payment, tr_…, and not that of an order");
+                    "provider_payment_id must be a Mollie payment ID (tr_…), not an order ID");
         }
     }
 
@@ -118,7 +118,7 @@ final class MollieGateway extends HttpGateway {
                     body -> MollieResponses.parsePage(send, body),
                     error -> MollieResponses.lookupResult(send, error));
         }
-        String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
+        String id = Objects.requireNonNull(send.providerRefundId(), "the provider refund ID is unknown");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return MollieRefund.ID_PATTERN.matcher(id).matches()
                 ? MollieResponses.lookupByIdResult(send, get(payment + "/refunds/" + id))
@@ -132,7 +132,7 @@ final class MollieGateway extends HttpGateway {
         return MollieRefund.ID_PATTERN.matcher(providerRefundId).matches()
                 ? MollieResponses.findInAccountResult(
                         providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
-                : new ProviderResult(new NotFound("no id of Mollie's"), null);
+                : new ProviderResult(new NotFound("not a valid Mollie refund ID"), null);
     }
 
     @Override
@@ -218,8 +218,8 @@ final class MollieGateway extends HttpGateway {
                 long gone = Math.max(refunded.minor(), sumUnfailedMinor(refunds)) + chargedBack;
                 limit = new Money(remaining.minor() + gone, captured.currency());
             }
-            // Without an idempotency key, operators may be about to pay the customer by bank transfer. Unless the
-            // payment method explains a low limit, the missing money may have gone back to the customer already.
+            // A query without an idempotency key means that operators may be about to make a manual payout. Unless the
+            // payment method explains the low limit, the missing amount may already have been refunded.
             boolean stopsTransfer = query.key() == null
                     && !PREPAID_METHODS.contains(payment.string("method"))
                     && remaining != null

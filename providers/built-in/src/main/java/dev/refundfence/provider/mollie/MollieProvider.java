@@ -56,7 +56,7 @@ public final class MollieProvider extends BuiltInProvider {
         if (!API_KEY_PATTERN.matcher(settings.get("api-key")).matches()) {
             errors.add("api-key must be the API key of a website profile, live_… or test_…");
         } else if (!settings.account().matches(".+/" + mode(settings))) {
-            errors.add("account must name the website profile and end with the key's mode, for example pfl_1A2b3C/"
+            errors.add("account must be the website profile followed by the API key's mode, for example pfl_1A2b3C/"
                     + mode(settings));
         }
         return errors;

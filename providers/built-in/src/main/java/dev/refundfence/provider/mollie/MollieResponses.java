@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps Mollie's responses to outcomes. Its errors are prose without a code: "amount too high" and "the balance is low" have the same HTTP
- * status. So no rejection fails a refund by itself, and an operator reads any rejection that we do not recognise.
+ * Maps Mollie's responses to outcomes. Mollie's errors have a message but no code, and "amount too high" and "the balance is low" have the
+ * same HTTP status. So a decline alone never fails a refund, and an operator reviews any decline that we do not recognize.
  */
 final class MollieResponses {
 
@@ -49,7 +49,7 @@ final class MollieResponses {
                             ? errorResult(
                                     new NotSent(
                                             StopReason.ASKED_TO_WAIT,
-                                            "Mollie takes an equal refund of one payment only after an hour",
+                                            "Mollie requires an hour between two refunds of the same amount on one payment",
                                             EQUAL_REFUND_BLOCKED_FOR),
                                     response,
                                     null)
@@ -121,7 +121,7 @@ final class MollieResponses {
                 return ProviderResult.fromFoundRefund(id, refund.toEvent());
             }
             return mollieErrorStatus(response) == 404
-                    ? errorResult(new NotFound("in its payment"), response, null)
+                    ? errorResult(new NotFound("among the payment's refunds"), response, null)
                     : notSentOrUnknownResult(response);
         });
     }
@@ -147,7 +147,7 @@ final class MollieResponses {
         return mollieErrorStatus(response) == 404
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
-                        "Mollie does not know the payment; its id is wrong, or the API key is of another profile or mode (test or live)",
+                        "Mollie cannot find the payment; the ID is wrong, or the API key is for another profile or mode (test or live)",
                         null)
                 : rejectionBeforeProcessing(response);
     }

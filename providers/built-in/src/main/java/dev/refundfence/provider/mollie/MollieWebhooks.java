@@ -43,11 +43,12 @@ final class MollieWebhooks implements WebhookReader {
         // A classic webhook names only a payment, which we fetch from Mollie before sending any refund of it anyway. If
         // we rejected the webhook, Mollie would repeat it for a day.
         if (signatures.isEmpty() && text.startsWith("id=")) {
-            return new Ignored("it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
-                    + " shop, and create a next-gen webhook for this address");
+            return new Ignored(
+                    "classic webhooks are not signed: point your payments' webhookUrl at your shop, and create a"
+                            + " next-gen webhook for this URL");
         }
         if (signatures.isEmpty()) {
-            return new Forged("it has no X-Mollie-Signature header: let every proxy pass that header on");
+            return new Forged("the X-Mollie-Signature header is missing: make sure that proxies forward it");
         }
         // While a secret is rotated, Mollie sends the signature header twice, and a proxy may join the two values with
         // a comma.
@@ -58,7 +59,8 @@ final class MollieWebhooks implements WebhookReader {
                         secrets, body, mac -> "sha256=" + HexFormat.of().formatHex(mac), signature.strip()));
         return signed
                 ? parseEvent(text)
-                : new Forged("its signature matches none of webhook-secrets: set that to the webhook's secret");
+                : new Forged(
+                        "the signature does not match any configured secret: set webhook-secrets to the webhook's secret");
     }
 
     /** An empty text makes us answer 200 instead of 204. Mollie documents only 200 as an acknowledgement. */

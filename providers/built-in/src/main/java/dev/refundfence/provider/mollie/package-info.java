@@ -1,4 +1,4 @@
-/** The adapter for Mollie. {@code docs/providers/mollie.md} gives the sources of its rules. */
+/** The adapter for Mollie. {@code docs/providers/mollie.md} describes its setup and its assumptions. */
 @NullMarked
 package dev.refundfence.provider.mollie;
 

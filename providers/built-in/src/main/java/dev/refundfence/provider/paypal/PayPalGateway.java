@@ -51,7 +51,8 @@ final class PayPalGateway extends HttpGateway {
     public void requirePaymentId(String providerPaymentId) {
         if (!providerPaymentId.matches("[A-Z0-9]{10,36}")) {
             throw new IllegalArgumentException(
-                    "provider_payment_id must be the id of a PayPal capture, such as 2GG279541U471931P, and not that of its order; the order has it in purchase_units[].payments.captures[].id");
+                    "provider_payment_id must be a PayPal capture ID, such as 2GG279541U471931P, not an order ID;"
+                            + " you can find the capture ID in the order's purchase_units[].payments.captures[].id");
         }
     }
 
@@ -78,7 +79,7 @@ final class PayPalGateway extends HttpGateway {
         BigDecimal major = BigDecimal.valueOf(send.amount().minor(), Money.decimals(currency));
         int decimals = PayPalProvider.REDUCED_DECIMALS.getOrDefault(currency, major.scale());
         if (major.stripTrailingZeros().scale() > decimals) {
-            throw new IllegalArgumentException("PayPal cannot express " + send.amount());
+            throw new IllegalArgumentException("PayPal does not support the amount " + send.amount());
         }
         // PayPal rejects a repeated invoice id, which guards against a double refund. The order number alone would also
         // block that order's second partial refund, so the start of our idempotency key is appended.
@@ -111,7 +112,7 @@ final class PayPalGateway extends HttpGateway {
         if (way != LookupWay.PROVIDER_ID) {
             return lookUpInOrder(send);
         }
-        String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
+        String id = Objects.requireNonNull(send.providerRefundId(), "the provider refund ID is unknown");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return PayPalRefund.ID_PATTERN.matcher(id).matches()
                 ? PayPalResponses.lookupResult(send, api.get("/v2/payments/refunds/" + id))
@@ -122,7 +123,7 @@ final class PayPalGateway extends HttpGateway {
     public ProviderResult find(String providerRefundId) {
         return PayPalRefund.ID_PATTERN.matcher(providerRefundId).matches()
                 ? PayPalResponses.findResult(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
-                : new ProviderResult(new NotFound("no id of PayPal's"), null);
+                : new ProviderResult(new NotFound("not a valid PayPal refund ID"), null);
     }
 
     @Override
@@ -155,7 +156,8 @@ final class PayPalGateway extends HttpGateway {
         for (String id : settings.webhookSecrets()) {
             HttpResult http = api.get("/v1/notifications/webhooks/" + URLEncoder.encode(id, StandardCharsets.UTF_8));
             if (!(http instanceof Replied response) || response.status() != 200) {
-                return List.of("PayPal did not show a webhook of webhook-secrets; it must be this application's.");
+                return List.of("A webhook listed in webhook-secrets could not be fetched from PayPal."
+                        + " Check that it belongs to this PayPal application.");
             }
             for (Json type : PayPalRefund.items(Json.parse(response.body()), "event_types")) {
                 missing.removeIf(name -> List.of(name, "*").contains(type.string("name")));
@@ -163,7 +165,7 @@ final class PayPalGateway extends HttpGateway {
         }
         return missing.isEmpty()
                 ? List.of()
-                : List.of("Subscribe a webhook of webhook-secrets to " + String.join(", ", missing) + ".");
+                : List.of("Subscribe a webhook listed in webhook-secrets to " + String.join(", ", missing) + ".");
     }
 
     /**
@@ -180,11 +182,12 @@ final class PayPalGateway extends HttpGateway {
         }
         String path = PayPalPayment.orderPath(capture);
         if (path == null) {
-            return lookupImpossible(capture, "the capture has no order, and only an order lists refunds at PayPal");
+            return lookupImpossible(capture, "PayPal lists refunds only by order, and this capture has no order");
         }
         HttpResult listed = api.get(path);
         return PayPalResponses.isMissingOrForbidden(listed)
-                ? lookupImpossible(capture, "PayPal does not show the capture's order, and only an order lists refunds")
+                ? lookupImpossible(
+                        capture, "PayPal lists refunds only by order, and did not return this capture's order")
                 : RefundListSearch.search(send, 1, first -> listed, body -> parsePage(send, Json.parse(body)), onError);
     }
 

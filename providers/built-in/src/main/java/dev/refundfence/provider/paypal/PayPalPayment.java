@@ -98,7 +98,8 @@ final class PayPalPayment {
             throw new IllegalArgumentException("provider_payment_id is a PayPal order with "
                     + (ids.isEmpty()
                             ? "no capture; capture it first"
-                            : "several captures; register each as a payment of its own: " + String.join(", ", ids)));
+                            : "several captures; register each capture as a separate payment: "
+                                    + String.join(", ", ids)));
         }
         return ids.getFirst();
     }

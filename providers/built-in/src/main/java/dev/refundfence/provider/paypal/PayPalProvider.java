@@ -49,14 +49,14 @@ public final class PayPalProvider extends BuiltInProvider {
         List<String> errors = new ArrayList<>();
         for (String key : List.of("client-id", "client-secret")) {
             if (!settings.get(key).matches("[A-Za-z0-9_-]{10,250}")) {
-                errors.add(key + " must be that of the application that took the payments, from PayPal's dashboard:"
-                        + " 10 to 250 letters, digits, - and _");
+                errors.add(key + " must belong to the PayPal application that processed the payments;"
+                        + " copy it from PayPal's dashboard (10 to 250 letters, digits, - and _)");
             }
         }
         String host = settings.baseUrl().getHost();
         if (!settings.account().matches(".+/(test|live)")) {
             errors.add(
-                    "account must name the merchant and its mode, for example 2J6QB8YJQSJRJ/live or 2J6QB8YJQSJRJ/test");
+                    "account must be the merchant ID followed by the mode, for example 2J6QB8YJQSJRJ/live or 2J6QB8YJQSJRJ/test");
         } else if (host.endsWith(".paypal.com") && isLive(settings) == isSandbox(host)) {
             errors.add("base-url must be https://api-m.sandbox.paypal.com for a /test account, and " + LIVE_BASE_URL
                     + " (the default) for a /live one");

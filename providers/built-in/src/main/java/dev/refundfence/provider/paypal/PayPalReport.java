@@ -45,7 +45,7 @@ public final class PayPalReport extends Report {
                 transactionCount++;
                 if (!hasSeenHeaderRow) {
                     throw new IllegalArgumentException(
-                            "the row CH, which names the columns, is missing above it. Download it again");
+                            "the CH row with the column names is missing above this row. Download the report again");
                 }
                 return parseTransaction(row);
             }
@@ -66,8 +66,8 @@ public final class PayPalReport extends Report {
             case "FF" -> footerRowCount = row.cell(1);
             case "FH", "SF", "SC", "RF", "RC" -> {}
             default ->
-                throw new IllegalArgumentException("it begins with " + ReportCells.quoted(row.cell(0))
-                        + ", which no row at this place of the report does");
+                throw new IllegalArgumentException("the row type " + ReportCells.quoted(row.cell(0))
+                        + " is not expected at this point in the report");
         }
         return null;
     }
@@ -109,11 +109,12 @@ public final class PayPalReport extends Report {
     @Override
     protected @Nullable String incompletenessWarning() {
         if (footerRowCount == null) {
-            throw new IllegalArgumentException("it is cut off: its last row, FF, is missing. Download it again");
+            throw new IllegalArgumentException(
+                    "the file is truncated: the final FF row is missing. Download the report again");
         }
         if (!footerRowCount.matches("0*" + transactionCount)) {
-            throw new IllegalArgumentException("its last row counts " + ReportCells.quoted(footerRowCount)
-                    + " transactions, and it has " + transactionCount + ". Download it again");
+            throw new IllegalArgumentException("the final row counts " + ReportCells.quoted(footerRowCount)
+                    + " transactions, but the file has " + transactionCount + ". Download the report again");
         }
         return null;
     }

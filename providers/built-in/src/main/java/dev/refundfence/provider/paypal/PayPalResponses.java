@@ -88,7 +88,7 @@ final class PayPalResponses {
                 && Set.of("COMPLETED", "PENDING").contains(body.string("status"));
         return isMinimal
                 ? new ProviderResult(
-                        new Pending(id, "PayPal has accepted it, and its amount is not confirmed yet"),
+                        new Pending(id, "PayPal accepted the refund, but has not confirmed the amount yet"),
                         new Response("pending", null, body.extract("id", "status"), id, null))
                 : notSentOrUnknownResult(response);
     }
@@ -140,13 +140,13 @@ final class PayPalResponses {
         if (resource.equals("disputes") && isForbidden(response)) {
             return new NotSent(
                     StopReason.CREDENTIALS_REJECTED,
-                    "permission_missing: the application needs the feature Customer disputes",
+                    "permission_missing: enable the Customer disputes feature for the PayPal application",
                     null);
         }
         return resource.equals("capture") && isMissingOrForbidden(response)
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
-                        "PayPal does not show the capture; the id may be its order's, or the credentials are for another application or mode (sandbox or live)",
+                        "PayPal cannot find the capture; the ID may be an order ID, or the credentials are for another application or mode (sandbox or live)",
                         null)
                 : rejectionBeforeProcessing(response);
     }

@@ -25,14 +25,15 @@ import java.util.function.UnaryOperator;
 import java.util.zip.CRC32;
 
 /**
- * Reads PayPal's webhooks. The signature covers only a CRC of the body, so whoever has seen one delivery can fit any body to it. No event
- * is therefore believed: it only makes us fetch the refund, or the disputed payment, from PayPal's API. Thread-safe.
+ * Reads PayPal's webhooks. The signature covers only a CRC of the body, so anyone who has seen one delivery can forge another body with the
+ * same signature. Events are therefore never trusted. They only make us fetch the refund, or the disputed payment, from PayPal's API.
+ * Thread-safe.
  */
 final class PayPalWebhooks implements WebhookReader {
 
     /**
-     * The oldest signature that is accepted. PayPal repeats a webhook for three days, and does not say whether it signs
-     * each repeat anew.
+     * The maximum age of an accepted signature. PayPal retries a webhook for three days, and does not document whether it signs each retry
+     * again.
      */
     static final Duration MAX_SIGNATURE_AGE = Duration.ofDays(4);
 
@@ -56,7 +57,7 @@ final class PayPalWebhooks implements WebhookReader {
     PayPalWebhooks(ProviderSettings settings, Clock clock) {
         if (!settings.webhookSecrets().stream().allMatch(id -> id.matches("[A-Z0-9]{10,50}"))) {
             throw new IllegalArgumentException(
-                    "must be the ids of the application's webhooks, such as 8PT597110X687430L");
+                    "must be the IDs of the PayPal application's webhooks, such as 8PT597110X687430L");
         }
         this.webhookIds = settings.webhookSecrets();
         this.certificates = new PayPalCertificates(settings);
@@ -69,7 +70,8 @@ final class PayPalWebhooks implements WebhookReader {
         String name = certificates.nameFromUrl(header.apply("cert-url"));
         if (name == null) {
             return new Forged(
-                    "its certificate is not at the PayPal API of this mode: set account and base-url to the webhook's mode");
+                    "the certificate URL does not match the configured mode (sandbox or live): set account and base-url"
+                            + " to the webhook's mode");
         }
         Instant signedAt;
         try {
@@ -78,24 +80,24 @@ final class PayPalWebhooks implements WebhookReader {
             return new Forged("the header paypal-transmission-time is missing or malformed");
         }
         if (!signedAt.isAfter(clock.instant().minus(MAX_SIGNATURE_AGE))) {
-            return new Forged("it was signed over " + MAX_SIGNATURE_AGE.toDays() + " days ago");
+            return new Forged("the webhook was signed more than " + MAX_SIGNATURE_AGE.toDays() + " days ago");
         }
         if (signedAt.isAfter(clock.instant().plus(MAX_CLOCK_SKEW))) {
-            return new Forged("it was signed in the future; check this machine's clock");
+            return new Forged("the signature's timestamp is in the future; check this server's clock");
         }
         X509Certificate certificate = certificates.get(name);
         if (certificate == null) {
-            String why = "its certificate could not be fetched from base-url";
+            String why = "the signing certificate could not be fetched from base-url";
             return parseEvent(new String(body, StandardCharsets.UTF_8)).isDispensable()
                     ? new Ignored(why)
                     : new WebhookMessage.Unverifiable(why);
         }
         if (!PayPalCertificates.isIssuedToWebhookSigner(certificate)) {
-            return new Forged("its certificate is issued to another name than that of PayPal's webhooks");
+            return new Forged("the signing certificate was not issued for PayPal's webhooks");
         }
         if (signedAt.isBefore(certificate.getNotBefore().toInstant())
                 || signedAt.isAfter(certificate.getNotAfter().toInstant())) {
-            return new Forged("its certificate was not valid when it was signed");
+            return new Forged("the signing certificate was not valid when the webhook was signed");
         }
         var checksum = new CRC32();
         checksum.update(body);
@@ -104,7 +106,7 @@ final class PayPalWebhooks implements WebhookReader {
                         .map(id -> transmission + "|" + id + "|" + checksum.getValue())
                         .anyMatch(signed -> isValidSignature(certificate, signed, header.apply("transmission-sig")))
                 ? parseEvent(new String(body, StandardCharsets.UTF_8))
-                : new Forged("the signature fits no webhook id in webhook-secrets");
+                : new Forged("the signature does not match any webhook ID in webhook-secrets");
     }
 
     private static boolean isValidSignature(X509Certificate certificate, String signed, String signature) {

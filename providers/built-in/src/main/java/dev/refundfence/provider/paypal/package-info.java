@@ -1,4 +1,4 @@
-/** The adapter for PayPal. {@code docs/providers/paypal.md} gives the sources of its rules. */
+/** The adapter for PayPal. {@code docs/providers/paypal.md} describes its setup and its assumptions. */
 @NullMarked
 package dev.refundfence.provider.paypal;
 

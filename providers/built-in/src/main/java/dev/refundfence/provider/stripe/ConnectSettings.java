@@ -15,9 +15,9 @@ final class ConnectSettings {
     static final String REFUND_APPLICATION_FEE = "refund-application-fee";
 
     static final String NOT_CONFIGURED_MESSAGE =
-            "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER
+            "the payment is a Connect destination charge: set the provider's " + REVERSE_TRANSFER
                     + " and " + REFUND_APPLICATION_FEE
-                    + " to true or false, to say whether the seller's transfer and our fee are taken back";
+                    + " to true or false, to choose whether a refund reverses the transfer and the application fee";
 
     private ConnectSettings() {}
 
@@ -29,7 +29,7 @@ final class ConnectSettings {
         return isValid
                 ? Optional.empty()
                 : Optional.of(REVERSE_TRANSFER + " and " + REFUND_APPLICATION_FEE
-                        + " must each be true or false, and the first needs the second");
+                        + " must each be true or false; if you set the first, set the second too");
     }
 
     /** Whether the settings say who bears a refund of such a payment. */

@@ -18,14 +18,14 @@ final class StripeAmounts {
 
     private StripeAmounts() {}
 
-    /** The amount in Stripe's unit. Throws {@link IllegalArgumentException} if Stripe cannot express it. */
+    /** The amount in Stripe's unit. Throws {@link IllegalArgumentException} if Stripe does not support the amount it. */
     static long toWire(Money amount) {
         try {
             return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
                     .movePointRight(wireDecimals(amount.currency()))
                     .longValueExact();
         } catch (ArithmeticException inexact) {
-            throw new IllegalArgumentException("Stripe cannot express " + amount, inexact);
+            throw new IllegalArgumentException("Stripe does not support the amount " + amount, inexact);
         }
     }
 

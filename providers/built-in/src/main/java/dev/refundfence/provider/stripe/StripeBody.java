@@ -333,7 +333,7 @@ record StripeBody(Json json, String text) {
         return reference.matches("[ -~]{1,255}") ? reference : null;
     }
 
-    /** The whole text, less the metadata that is not ours. No erasure could find that in a webhook which names no payment. */
+    /** The full body without the caller's metadata. That metadata could not be erased later if the webhook does not identify a payment. */
     String textWithoutCallersMetadata() {
         String kept =
                 json.retainEverywhere(EVIDENCE_METADATA_FIELDS, "metadata").toJson();

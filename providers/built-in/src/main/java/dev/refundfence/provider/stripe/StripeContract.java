@@ -13,13 +13,12 @@ import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 
-/** What Stripe's documentation guarantees. {@code docs/providers/stripe.md} names the source of each value. */
+/** What Stripe's documentation guarantees. {@code docs/providers/stripe.md} gives the sources of the most important values. */
 public final class StripeContract {
 
-    // An idempotency key may expire after a day. Stripe stores a response under the key once the request starts
-    // executing,
-    // and not if it is rejected before that. So the rejection of a resend does not tell whether the first send made the
-    // refund.
+    // An idempotency key may expire after a day. Stripe stores a response under the key only once the request starts
+    // executing, and not if it is rejected before that. So a rejected resend does not show whether the first send
+    // created the refund.
     private static final KeyPromise KEY_PROMISE = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofHours(24), Resend.REPLAYS_ACCEPTED);
 

@@ -44,10 +44,10 @@ final class StripeFields {
     }
 
     /**
-     * What the request takes back. A setting applies only to a payment that has its transfer or fee, but a refund's own field is sent
-     * anyway, so that Stripe declines what it cannot do. For example, the caller expects to get 30.00 back from a seller who was paid by
-     * a separate transfer. Without the field, the platform would bear them unnoticed. The exception is a Connect charge with a fee of
-     * zero, where nothing is owed to the seller.
+     * Returns which parts of the payment the request reverses. An account setting applies only if the payment has a transfer or fee to
+     * reverse. A field on the refund itself is always sent, so that Stripe declines a reversal that it cannot make. For example, the caller
+     * expects to recover 30.00 from a seller who was paid by a separate transfer. Without the field, the platform would silently bear the
+     * 30.00. The exception is a Connect charge with a zero fee, where nothing is owed to the seller.
      */
     static Split partsToSend(SendRequest send, ProviderSettings account, Split payment) {
         CallerFields fields = send.callerFields();
@@ -66,8 +66,8 @@ final class StripeFields {
     }
 
     /**
-     * Why a refund of a payment with this split cannot be sent as its caller asks; null if it can. Leaving the fee out instead would cost
-     * the seller money in silence.
+     * Returns why the refund cannot be sent with the requested fields, or null if it can. Dropping the fee refund instead would silently
+     * cost the seller money.
      */
     static @Nullable String contradiction(CallerFields fields, ProviderSettings account, Split payment) {
         boolean reverses = settingsFor(fields, account)
@@ -76,8 +76,9 @@ final class StripeFields {
         return payment == Split.TRANSFER_AND_FEE
                         && Boolean.TRUE.equals(valueOf(fields, REFUND_APPLICATION_FEE))
                         && !reverses
-                ? "it is a Connect destination charge, so its provider field " + REFUND_APPLICATION_FEE + " needs "
-                        + REVERSE_TRANSFER + "; end this refund, and have it requested with both"
+                ? "the payment is a Connect destination charge, so the provider field " + REFUND_APPLICATION_FEE
+                        + " requires " + REVERSE_TRANSFER
+                        + "; cancel this refund, and request a new one with both fields"
                 : null;
     }
 

@@ -59,10 +59,10 @@ final class StripeGateway extends HttpGateway {
     public void requireSeller(String seller) {
         if (!StripeRequest.SELLER_ID.matcher(seller).matches()) {
             throw new IllegalArgumentException(
-                    "seller must be the id of a connected account at Stripe (acct_…), or be left out");
+                    "seller must be the ID of a Stripe connected account (acct_…), or be omitted");
         }
         if (account().startsWith(seller + "/")) {
-            throw new IllegalArgumentException("seller is the platform's own account; leave it out");
+            throw new IllegalArgumentException("seller is the platform's own account; omit seller");
         }
     }
 
@@ -114,7 +114,7 @@ final class StripeGateway extends HttpGateway {
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
         return switch (way) {
             case PROVIDER_ID -> {
-                String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
+                String id = Objects.requireNonNull(send.providerRefundId(), "the provider refund ID is unknown");
                 // Validate the id before it goes into a URL, because an operator may have typed it.
                 yield StripeBody.ID_PATTERN.matcher(id).matches()
                         ? StripeResponses.lookupByIdResult(send, get(REFUNDS_PATH + "/" + id, send.seller()))
@@ -167,7 +167,7 @@ final class StripeGateway extends HttpGateway {
         return StripeBody.ID_PATTERN.matcher(providerRefundId).matches()
                 ? StripePayments.findRefund(
                         providerRefundId, seller, contract().lookup().maxRequests(), path -> get(path, seller))
-                : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
+                : new ProviderResult(new ProviderOutcome.NotFound("not a valid Stripe refund ID"), null);
     }
 
     @Override

@@ -107,8 +107,8 @@ final class StripePayments {
         // A later charge may have paid the same payment intent. But a client that sends the failed charge's id
         // evidently does not know of that success, so reject the id instead of replacing it by the intent's.
         if (found.string("status").equals("failed")) {
-            throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
-                    + " give the charge that succeeded, or its payment intent (pi_…)");
+            throw new IllegalArgumentException(
+                    "provider_payment_id is a failed charge; use the charge that succeeded, or its payment intent (pi_…)");
         }
         String intent = found.idIn("payment_intent");
         requireReadable(StripeRequest.isPaymentId(intent) && !StripeRequest.isChargeId(intent), "payment_intent");
@@ -530,7 +530,7 @@ final class StripePayments {
         if (isChargeOfIntent(payment)) {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
-                    "the charge belongs to a payment intent; register the payment under that intent's id",
+                    "the charge belongs to a payment intent; register the payment with the payment intent's ID",
                     null));
         }
         return payment;
@@ -589,8 +589,10 @@ final class StripePayments {
             return new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
                     seller == null
-                            ? "Stripe does not know the payment; its id is wrong, the API key is of another account or mode (test or live), or it is a direct charge and needs its seller"
-                            : "Stripe does not know the payment at seller " + seller + "; correct the seller or the id",
+                            ? "Stripe cannot find the payment; the ID is wrong, the API key is for another account or mode (test"
+                                    + " or live), or it is a direct charge and seller is missing"
+                            : "Stripe cannot find the payment at seller " + seller
+                                    + "; correct the seller or the payment ID",
                     null);
         }
         return null;

@@ -37,7 +37,7 @@ public final class StripeProvider extends BuiltInProvider {
         if (isKey
                 ? !settings.account().endsWith(isTest(settings) ? "/test" : "/live")
                 : settings.account().equals(ProviderSettings.NO_ACCOUNT)) {
-            errors.add("account must name the merchant account and end with the key's mode, for example"
+            errors.add("account must be the merchant account followed by the API key's mode, for example"
                     + " acct_1A2b3C/live or acct_1A2b3C/test");
         }
         ConnectSettings.validate(settings).ifPresent(errors::add);

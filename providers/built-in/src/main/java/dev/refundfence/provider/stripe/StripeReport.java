@@ -43,7 +43,7 @@ public final class StripeReport extends Report {
         requireColumns(
                 COLUMNS,
                 "In Stripe's dashboard, download the itemized Balance or Payout reconciliation report with all columns."
-                        + " It needs source_id, which is no default column, and should have payment_intent_id and customer_facing_amount");
+                        + " The report must include source_id, which is not selected by default, and should include payment_intent_id and customer_facing_amount");
     }
 
     @Override
@@ -86,8 +86,8 @@ public final class StripeReport extends Report {
                 && !total.isEmpty()
                 && (!ReportCells.isDecimal(total) || sum.compareTo(new BigDecimal(total)) != 0)) {
             throw new IllegalArgumentException(
-                    "the total of gross is " + ReportCells.quoted(total) + ", and the rows above add up to "
-                            + sum.toPlainString() + ": rows are missing or were changed. Download it again");
+                    "the gross total is " + ReportCells.quoted(total) + ", but the rows above add up to "
+                            + sum.toPlainString() + ": rows are missing or were changed. Download the report again");
         }
     }
 
@@ -95,7 +95,7 @@ public final class StripeReport extends Report {
         boolean ofDispute = status.isDispute();
         // An inquiry, or a dispute's fee by itself, moves none of the customer's money.
         if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
-            countSkipped("dispute of no amount");
+            countSkipped("dispute with zero amount");
             return null;
         }
         Money settled = ReportCells.decimalAmount(row, "gross", "currency");
@@ -114,7 +114,7 @@ public final class StripeReport extends Report {
             throw ReportCells.invalid(
                     row,
                     "source_id",
-                    ofDispute ? "a dispute's id, not a refund's" : "a refund's id, which begins with re_ or pyr_");
+                    ofDispute ? "a dispute ID, not a refund ID" : "a refund ID, which starts with re_ or pyr_");
         }
         // Payments are registered under their payment intent. Without that column, the charge's id alone would make the
         // dispute look like that of an unknown payment.

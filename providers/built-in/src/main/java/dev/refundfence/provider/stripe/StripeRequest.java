@@ -87,7 +87,7 @@ record StripeRequest(String version, @Nullable String seller, String form) {
     static StripeRequest parse(String stored) {
         int end = stored.indexOf(HEADER_BODY_SEPARATOR);
         if (!stored.startsWith(VERSION_HEADER) || end < 0) {
-            throw new IllegalArgumentException("sent_request is no request to Stripe");
+            throw new IllegalArgumentException("sent_request is not a valid Stripe request");
         }
         String[] headers = stored.substring(VERSION_HEADER.length(), end).split(SELLER_HEADER, 2);
         return new StripeRequest(
@@ -125,12 +125,12 @@ record StripeRequest(String version, @Nullable String seller, String form) {
         }
         if (id.startsWith("cs_")) {
             throw new IllegalArgumentException(
-                    "provider_payment_id is the id of a Checkout Session; send the Checkout Session's payment_intent (pi_…)");
+                    "provider_payment_id is the ID of a Checkout Session; send the Checkout Session's payment_intent (pi_…)");
         }
         if (!isPaymentId(id)) {
             throw new IllegalArgumentException(
                     "provider_payment_id of a Stripe payment must be its payment intent (pi_…) or its"
-                            + " charge (ch_… or py_…), not the id of a refund, an invoice or anything else");
+                            + " charge (ch_… or py_…), not the ID of a refund, an invoice or anything else");
         }
     }
 

@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps Stripe's responses to outcomes.
  *
- * <p><b>"Already refunded" and "more than is left"</b> are {@code Declined}. Our own earlier send of the same refund may be the cause. So
- * if the response to that send was lost, the refund is looked up before it is failed.
+ * <p><b>"Already refunded" and "amount too large"</b> are {@code Declined}. The cause may be our own earlier send of the same refund. So if
+ * the response to that send was lost, the refund is looked up before it is marked as failed.
  *
- * <p><b>A missing payment</b> is a temporary rejection. Stripe responses the same if the API key belongs to another account or mode, and one
+ * <p><b>A missing payment</b> is not a final decline. Stripe returns the same error if the API key is for another account or mode, and one
  * wrong key must not fail every refund.
  *
  * <p><b>A 5xx</b> is stored under the idempotency key and replayed for every resend, whatever happened to the refund. So it is
@@ -71,7 +71,7 @@ final class StripeResponses {
         return new StripeResponses(send, NextAction.RECONCILE).interpret(http);
     }
 
-    /** Only here does a 404 speak of the refund. In response to a list, it speaks of the payment. */
+    /** Interprets a lookup by refund ID. Only here does a 404 refer to the refund; for a list, it refers to the payment. */
     static ProviderResult lookupByIdResult(SendRequest send, HttpResult http) {
         ProviderResult result = lookupResult(send, http);
         return http instanceof Replied response && isMissing(response)
@@ -231,8 +231,8 @@ final class StripeResponses {
     static NotSent sellerDisconnected(String seller) {
         return new NotSent(
                 StopReason.SELLER_DISCONNECTED,
-                "seller_disconnected: Stripe gives the API key no access to " + seller
-                        + "; the seller must connect again, or the key needs its permissions for Connect",
+                "seller_disconnected: the Stripe API key has no access to " + seller
+                        + "; the seller must reconnect, or the key needs Connect permissions",
                 null);
     }
 
@@ -256,7 +256,7 @@ final class StripeResponses {
         return new Unknown("http_" + response.status() + (code.isEmpty() ? "" : "_" + Truncate.code(code)));
     }
 
-    /** Decides which Stripe errors decline a refund, and with what code. docs/providers/stripe.md lists them. */
+    /** Decides which Stripe errors decline a refund, and with what code. */
     private static final class StripeDeclines {
         private static final Set<String> REJECTING_TYPES = Set.of("invalid_request_error", "card_error");
 
@@ -291,10 +291,9 @@ final class StripeResponses {
                 "card_declined",
                 "no_application_fee");
 
-        // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a
-        // message, so a match never decides whether Stripe rejected, only the rejection's code and whether the refund
-        // goes
-        // to manual review.
+        // Assigns a code to an error that has none, based on its message; the first match wins. Stripe may reword its
+        // messages, so a match never decides whether the refund was declined. It only determines the code, and whether
+        // the refund needs manual review.
         private static final List<Map.Entry<String, String>> CODES_BY_MESSAGE = List.of(
                 Map.entry("sufficient funds in their stripe balance", SELLER_BALANCE_CODE),
                 Map.entry("insufficient", "insufficient_balance"),

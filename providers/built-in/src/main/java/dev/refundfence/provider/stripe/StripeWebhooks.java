@@ -62,20 +62,20 @@ final class StripeWebhooks implements WebhookReader {
         String header = String.join(",", headers.getOrDefault(SIGNATURE_HEADER, List.of()));
         Matcher signed = SIGNATURE_HEADER_PATTERN.matcher(header);
         if (!signed.matches()) {
-            return new Forged("it has no well-formed Stripe-Signature header: let every proxy pass that header on");
+            return new Forged("the Stripe-Signature header is missing or malformed: make sure that proxies forward it");
         }
         String text = WebhookReader.decodeUtf8(body);
         if (text == null) {
-            return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
+            return new Forged("the body is not UTF-8: make sure that proxies forward the body unchanged");
         }
         if (!isSignedWithAnySecret(header, signed.group(1) + "." + text)) {
             return new Forged(
-                    "its signature matches none of webhook-secrets: set that to the endpoint's signing secret");
+                    "the signature does not match any configured secret: set webhook-secrets to the endpoint's signing secret");
         }
         long age = clock.instant().getEpochSecond() - Long.parseLong(signed.group(1));
         return Math.abs(age) <= MAX_CLOCK_SKEW_SECONDS
                 ? StripeEvents.read(account, text)
-                : new Forged("it was signed more than five minutes " + (age > 0 ? "ago" : "from now")
+                : new Forged("the webhook was signed more than five minutes " + (age > 0 ? "ago" : "from now")
                         + ": correct this server's clock");
     }
 

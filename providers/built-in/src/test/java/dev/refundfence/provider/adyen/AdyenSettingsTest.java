@@ -16,7 +16,7 @@ class AdyenSettingsTest {
     private final AdyenProvider adyen = new AdyenProvider();
 
     @Test
-    void the_webhooks_key_and_its_password_are_both_required() {
+    void requires_webhook_key_and_password() {
         assertThat(adyen.validate(settings("https://checkout-test.adyen.com", "test")))
                 .extracting(fault -> fault.substring(0, fault.indexOf(' ')))
                 .containsExactly("webhook-secrets", "webhook-user");
@@ -29,7 +29,7 @@ class AdyenSettingsTest {
         "https://proxy.example, test, false",
         "http://127.0.0.1:9, live, false"
     })
-    void only_a_certain_test_account_may_be_checked(String address, String mode, boolean isTest) {
+    void only_verified_test_account_may_be_checked(String address, String mode, boolean isTest) {
         assertThat(adyen.isTest(settings(address, mode))).isEqualTo(isTest);
     }
 

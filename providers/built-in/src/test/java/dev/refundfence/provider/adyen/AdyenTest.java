@@ -52,7 +52,7 @@ class AdyenTest {
     }
 
     @Test
-    void every_currency_arrives_and_comes_back_as_requested() {
+    void every_currency_survives_round_trip() {
         for (String currency : TestAccount.currencies()) {
             String payment = "0000000000000" + currency;
             adyen.capture(payment, 100_000, currency);
@@ -66,12 +66,12 @@ class AdyenTest {
 
     @ParameterizedTest
     @CsvSource({"EUR, 1200", "JPY, 1200", "KWD, 1200", "CLP, 120000", "ISK, 120000", "CVE, 12", "IDR, 12"})
-    void four_currencies_have_another_unit(String currency, long wire) {
+    void four_currencies_use_different_minor_units(String currency, long wire) {
         assertThat(AdyenAmounts.toWire(new Money(1_200, currency))).isEqualTo(wire);
     }
 
     @Test
-    void nothing_is_rounded() {
+    void amounts_are_never_rounded() {
         assertThatThrownBy(() -> AdyenAmounts.toWire(new Money(1_250, "IDR"))).hasMessageContaining("12.50 IDR");
         assertThat(AdyenAmounts.fromWire(Json.parse("{\"amount\":{\"value\":1250,\"currency\":\"ISK\"}}")))
                 .isNull();
@@ -91,7 +91,8 @@ class AdyenTest {
         "500, 905, configuration, false, unknown: http_500_905",
         "422, 999, other, false, unknown: http_422_999"
     })
-    void errors(int status, String code, String type, boolean isTransient, String expected) throws IOException {
+    void maps_error_responses_to_outcomes(int status, String code, String type, boolean isTransient, String expected)
+            throws IOException {
         String body = "{\"errorCode\":\"%s\",\"errorType\":\"%s\"}".formatted(code, type);
         try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
             var scripted = new TestAccount(new AdyenProvider(), server.address(), adyen.settings());
@@ -119,8 +120,7 @@ class AdyenTest {
         The maximum period for this operation has expired | refund_window_expired | | false
         Modification in different currency than authorisation | refund_declined | DECLINE_UNCLEAR | false
         """)
-    void a_rejection_by_webhook_keeps_its_reason_which_decides_what_follows(
-            String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
+    void decline_by_webhook_keeps_its_reason(String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
         SendRequest send = account.newSendRequest(PAYMENT, TEN);
         String body = adyen.signedEventJson(
                 "R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
@@ -169,7 +169,7 @@ class AdyenTest {
         "AUTHORISATION, false, uncollected",
         "AUTHORISATION, true, ignored"
     })
-    void events(String code, String success, String expected) {
+    void maps_webhook_events_to_outcomes(String code, String success, String expected) {
         String meaning = switch (hear(item("order-1", code, success)).getFirst()) {
             case Authentic(ProviderEvent event) ->
                 event.refund() == null ? "kept" : "refund " + event.refund().status();
@@ -191,7 +191,7 @@ class AdyenTest {
         "PREARBITRATION_ISSUER_WITHDRAWN, Won, WON",
         "SECOND_CHARGEBACK, Won, LOST"
     })
-    void a_disputes_own_status_is_more_exact_than_its_event(String code, String word, Dispute.Status status) {
+    void dispute_status_takes_precedence_over_event_type(String code, String word, Dispute.Status status) {
         String event =
                 item("", code, "true").replace("\"hmacSignature", "\"disputeStatus\":\"" + word + "\",\"hmacSignature");
 
@@ -200,7 +200,7 @@ class AdyenTest {
     }
 
     @Test
-    void a_reversal_without_our_key_is_doubted_and_one_of_another_amount_is_unknown() {
+    void reversal_with_other_key_or_amount_is_unconfirmed() {
         SendRequest larger = account.newSendRequest(PAYMENT, new Money(3_000, "EUR"));
 
         assertThat(event(item("order-1", "REFUNDED_REVERSED", "true"))
@@ -214,7 +214,7 @@ class AdyenTest {
     }
 
     @Test
-    void a_reversal_under_a_reference_of_its_own_is_about_the_refund_that_has_our_key() {
+    void reversal_is_matched_by_idempotency_key() {
         SendRequest sent = account.newSendRequest(PAYMENT, TEN);
         var booked = new SendRequest(sent.key(), "adyen", sent.providerKey(), PAYMENT, TEN, "OURS", null, null);
 
@@ -225,7 +225,7 @@ class AdyenTest {
     }
 
     @Test
-    void an_event_of_another_merchant_account_or_mode_names_that_account() {
+    void event_identifies_other_merchant_account_or_mode() {
         String other = adyen.signedEventJson("R1", PAYMENT, "OtherShop", "", "1000", "EUR", "REFUND", "true");
         String live = item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":\"true\"");
 
@@ -250,8 +250,9 @@ class AdyenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hmacSignature\":\", hmacSignature\":\"x, matches none", "hmacSignature, other, has no signature"})
-    void a_bad_signature_rejects_only_what_we_would_not_ignore(String part, String changed, String cause) {
+    @CsvSource({"hmacSignature\":\", hmacSignature\":\"x, does not match any", "hmacSignature, other, has no signature"
+    })
+    void bad_signature_on_irrelevant_event_only_warns(String part, String changed, String cause) {
         assertThat(hear(item("", "REFUND", "true").replace(part, changed)).getFirst())
                 .isInstanceOfSatisfying(
                         Forged.class, forged -> assertThat(forged.why()).contains(cause, "webhook-secrets"));
@@ -262,7 +263,7 @@ class AdyenTest {
     }
 
     @Test
-    void another_kind_of_webhook_is_ignored_but_an_item_without_fields_is_not() {
+    void ignores_other_webhook_types_but_not_empty_items() {
         assertThat(hear("{\"type\":\"merchant.updated\",\"data\":{}}")).containsExactly(new Ignored());
         assertThat(event("{\"type\":\"balancePlatform.dispute.created\",\"data\":{}}")
                         .isUnreadable())
@@ -272,7 +273,7 @@ class AdyenTest {
     }
 
     @Test
-    void an_item_that_is_not_understood_is_stored_whole() {
+    void unrecognized_item_is_stored_whole() {
         assertThat(event(item("order-1", "VOID_PENDING_REFUND", "true"))
                         .response()
                         .payload())

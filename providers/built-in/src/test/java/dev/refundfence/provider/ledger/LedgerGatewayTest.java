@@ -63,13 +63,13 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void the_request_is_rendered_to_the_byte_and_carries_nothing_that_changes() {
+    void request_bytes_are_deterministic() {
         assertThat(gateway(UNREACHABLE).render(sendRequest(null))).isEqualTo(REQUEST);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "debit-1", "/debit-1", "wallet-1/", "a/b/c", "wallet 1/debit-1"})
-    void a_payment_that_names_no_wallet_and_debit_is_neither_registered_nor_rendered(String paymentId) {
+    void rejects_payment_without_wallet_and_debit(String paymentId) {
         SendRequest send = new SendRequest(
                 LedgerSends.KEY, "ledger", PROVIDER_KEY, paymentId, new Money(1500, "TWD"), null, null, null);
 
@@ -81,7 +81,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_send_carries_the_stored_text_the_key_and_the_caller() throws IOException {
+    void send_includes_stored_body_key_and_caller() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             String stored = "{ \"as\": \"it was rendered the first time\" }";
             gateway(server.address()).send(sendRequest(stored));
@@ -97,14 +97,14 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_send_without_a_stored_request_is_a_defect() {
+    void send_without_stored_request_throws() {
         assertThatThrownBy(() -> gateway(UNREACHABLE).send(sendRequest(null)))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("sent_request");
     }
 
     @Test
-    void a_lookup_asks_for_the_entry_under_our_key() throws IOException {
+    void lookup_uses_idempotency_key() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             ProviderOutcome outcome = gateway(URI.create(server.address() + "/"))
                     .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -120,7 +120,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_lookup_that_finds_nothing_says_so() throws IOException {
+    void empty_lookup_returns_not_found() throws IOException {
         try (RawServer server = new RawServer(answering(404, problem(404, "not_found")))) {
             assertThat(gateway(server.address())
                             .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -130,7 +130,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_response_that_was_cut_is_unknown_and_leaves_no_evidence() throws IOException {
+    void dropped_response_leaves_outcome_unknown() throws IOException {
         try (RawServer server = new RawServer(closingWithoutResponse())) {
             var response = gateway(server.address()).send(sendRequest(REQUEST));
 
@@ -140,7 +140,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_lookup_that_was_cut_is_not_repeated() throws IOException {
+    void dropped_lookup_is_not_retried() throws IOException {
         RawServer server = new RawServer(closingWithoutResponse());
         ProviderOutcome outcome = gateway(server.address())
                 .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -152,26 +152,26 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_ledger_that_is_slow_to_answer_or_to_finish_leaves_the_outcome_unknown() throws IOException {
+    void slow_response_leaves_outcome_unknown() throws IOException {
         assertThat(sent(hangingAfter(""))).isEqualTo(new Unknown("read_timeout"));
         assertThat(sent(hangingAfter("HTTP/1.1 200 OK\r\nContent-Length: 500\r\n\r\n{\"status\":\"OK\"")))
                 .isEqualTo(new Unknown("read_timeout"));
     }
 
     @Test
-    void a_page_after_executing_leaves_the_outcome_unknown() throws IOException {
+    void error_page_after_execution_leaves_outcome_unknown() throws IOException {
         assertThat(sent(answering(502, "<html>Bad Gateway</html>", "Content-Type: text/html")))
                 .isEqualTo(new Unknown("http_502"));
     }
 
     @Test
-    void an_answer_of_any_size_leaves_the_outcome_unknown() throws IOException {
+    void oversized_response_leaves_outcome_unknown() throws IOException {
         assertThat(sent(answering(200, entry("OK", 1500) + " ".repeat(1_100_000))))
                 .isEqualTo(new Unknown("body_too_large"));
     }
 
     @Test
-    void a_ledger_that_is_not_there_got_nothing() {
+    void unreachable_ledger_means_not_sent() {
         assertThat(gateway(UNREACHABLE).send(sendRequest(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
         assertThat(gateway(UNREACHABLE)
                         .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -180,7 +180,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void the_contract_allows_a_resend_and_takes_one_not_found_for_what_it_is() {
+    void contract_allows_resend_and_trusts_not_found() {
         ProviderContract contract = LedgerContract.DEFAULT;
 
         assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_RESPONSE);
@@ -197,27 +197,27 @@ class LedgerGatewayTest {
     @ValueSource(
             strings = {"ftp://ledger", "ledger", "http:/x", "http://u:p@ledger", "http://ledger?x=1", "http://ledger#x"
             })
-    void an_address_that_cannot_be_called_is_rejected(String address) {
+    void rejects_invalid_url(String address) {
         assertThatThrownBy(() -> gateway(URI.create(address)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("base-url must");
     }
 
     @Test
-    void a_nameless_account_is_rejected() {
+    void rejects_unnamed_account() {
         assertThatThrownBy(() -> new ProviderSettings(UNREACHABLE, " ", LedgerContract.DEFAULT, List.of(), Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("account");
     }
 
     @Test
-    void debit_that_would_change_an_address_is_no_payment() {
+    void rejects_debit_id_that_would_alter_url() {
         assertThatIllegalArgumentException().isThrownBy(() -> LedgerPayment.of("wallet/.."));
         assertThat(LedgerPayment.of("wallet/..1").debitId()).isEqualTo("..1");
     }
 
     @Test
-    void any_refund_is_found_by_its_id_but_no_debit_and_no_other_address() throws IOException {
+    void lookup_by_id_finds_only_refunds() throws IOException {
         String id = PROVIDER_KEY.value();
         try (RawServer server = new RawServer(
                 RawServer.answering(200, LedgerSends.entry("OK", 1400)),
@@ -242,7 +242,7 @@ class LedgerGatewayTest {
         "OK,                 wallet-2, 0,    0 EXPLAINED",
         "INSUFFICIENT_FUNDS, wallet-1, 0,    0 EXPLAINED"
     })
-    void a_read_shows_what_the_debit_took_and_whether_its_list_explains_its_total(
+    void payment_read_returns_amount_and_checks_refund_total(
             String status, String wallet, long refunded, String expected) throws IOException {
         String debit =
                 LedgerSends.entry(status, refunded).replace("REFUND", "DEBIT").replace("wallet-1", wallet);
@@ -259,7 +259,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_full_page_of_refunds_with_the_longest_ids_is_read() throws IOException {
+    void reads_full_page_with_longest_ids() throws IOException {
         String longest = "x".repeat(128);
         String page = IntStream.range(0, 500)
                 .mapToObj(number -> LedgerSends.entry("OK", 1500)
@@ -275,9 +275,10 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void a_list_that_cannot_be_read_says_why() throws IOException {
+    void unreadable_refund_list_reports_reason() throws IOException {
         assertThat(readDebitWhoseListIs(RawServer.answering(502, "")).read())
-                .isEqualTo(new PaymentRead.NoResponse(new NotSent("its refunds could not be listed: http_502")));
+                .isEqualTo(
+                        new PaymentRead.NoResponse(new NotSent("the payment's refunds could not be listed: http_502")));
     }
 
     private static ProviderGateway.PaymentResult readDebitWhoseListIs(Reaction list) throws IOException {

@@ -34,7 +34,7 @@ class LedgerListingTest {
     private record Asked(ProviderResult response, List<String> requests) {}
 
     @Test
-    void the_page_that_shows_ours_ends_the_lookup() throws IOException {
+    void lookup_stops_at_page_with_our_refund() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS), page("x2", ANOTHERS, entry("OK", 1500)), page(null));
 
         assertThat(asked.response().outcome()).isEqualTo(new Succeeded(PROVIDER_KEY.value()));
@@ -47,7 +47,7 @@ class LedgerListingTest {
     }
 
     @Test
-    void a_list_that_ended_without_ours_did_not_find_it() throws IOException {
+    void complete_list_without_our_refund_means_not_found() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS), page(null, ANOTHERS));
 
         assertThat(asked.response().outcome()).isInstanceOf(NotFound.class);
@@ -55,7 +55,7 @@ class LedgerListingTest {
     }
 
     @Test
-    void a_list_that_did_not_end_within_the_bound_says_nothing() throws IOException {
+    void list_beyond_page_limit_is_inconclusive() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS));
 
         assertThat(asked.response().outcome()).isEqualTo(new Unknown("list_too_long"));
@@ -63,14 +63,14 @@ class LedgerListingTest {
     }
 
     @Test
-    void ours_with_another_amount_is_a_mismatch() throws IOException {
+    void different_amount_is_mismatch() throws IOException {
         Asked asked = lookUp(page(null, entry("OK", 1500).replace("\"amount_minor\":1500", "\"amount_minor\":1400")));
 
         assertThat(asked.response().outcome()).isInstanceOf(Mismatch.class);
     }
 
     @Test
-    void a_page_that_cannot_be_read_or_is_rejected_says_nothing_whatever_came_before() throws IOException {
+    void unreadable_page_makes_lookup_inconclusive() throws IOException {
         for (Reaction broken : List.of(
                 answering(200, "{\"items\":[{\"op\":\"REFUND\"}]}"),
                 answering(200, "{\"items\":\"none\"}"),
@@ -83,7 +83,7 @@ class LedgerListingTest {
     }
 
     @Test
-    void a_cursor_of_any_form_is_only_a_cursor() throws IOException {
+    void cursor_is_treated_as_opaque() throws IOException {
         Asked asked = lookUp(page("a b&limit=1", ANOTHERS), page(null));
 
         assertThat(asked.requests().get(1)).contains("limit=500&cursor=a+b%26limit%3D1 ");

@@ -49,20 +49,20 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void an_entry_that_moved_the_requested_amount_succeeded() {
+    void entry_with_requested_amount_means_success() {
         assertThat(sent(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
         assertThat(lookedUp(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
     }
 
     @Test
-    void an_entry_under_way_is_pending() {
+    void entry_in_progress_means_pending() {
         assertThat(sent(202, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
         assertThat(sent(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
         assertThat(lookedUp(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
     }
 
     @Test
-    void the_id_of_a_debit_is_not_found_as_a_refund() {
+    void debit_id_is_not_found_as_refund() {
         var result =
                 LedgerResponses.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
 
@@ -70,7 +70,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void a_webhook_says_by_when_its_refund_was_made() {
+    void webhook_gives_latest_possible_refund_time() {
         String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
                 .formatted(entry("OK", 1500));
 
@@ -82,7 +82,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"NOTHING_TO_REFUND, true", "EXCEEDS_REFUNDABLE, true", "ALREADY_SETTLED, false"})
-    void a_rejection_for_too_little_left_is_a_hint_about_the_payment(String status, boolean isHint) {
+    void insufficient_refundable_balance_suggests_external_refund(String status, boolean isHint) {
         var result = LedgerResponses.sendResult(sendRequest(null), answered(200, entry(status, 0)));
 
         assertThat(result.response().hint() != null).isEqualTo(isHint);
@@ -96,14 +96,14 @@ class LedgerResponsesTest {
         "ALREADY_SETTLED, already_settled",
         "INSUFFICIENT_FUNDS, insufficient_funds"
     })
-    void an_entry_that_moved_nothing_declines_a_send_and_failed_in_a_lookup(String status, String code) {
+    void rejected_entry_means_declined_send_or_failed_lookup(String status, String code) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Declined(code));
         assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
     }
 
     @ParameterizedTest
     @CsvSource({"FAILED, failed", "RETURNED, returned"})
-    void an_entry_that_was_accepted_and_ended_without_money_is_our_refund_that_failed(String status, String code) {
+    void accepted_entry_that_paid_nothing_means_failure(String status, String code) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
         assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
         assertThat(lookedUp(200, entry(status, 1500))).isEqualTo(new Mismatch("refunded_minor 1500"));
@@ -111,14 +111,14 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CANCELLED", "ALREADY_REFUNDED", "BOUNCED", "ok", ""})
-    void an_unknown_status_is_unknown(String status) {
+    void unrecognized_status_leaves_outcome_unknown(String status) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Unknown("unknown_status_" + status));
         assertThat(lookedUp(200, entry(status, 0))).isInstanceOf(Unknown.class);
     }
 
     @ParameterizedTest
     @CsvSource({"OK, 1499", "OK, 1501", "OK, -1500", "NOTHING_TO_REFUND, 1500", "EXCEEDS_REFUNDABLE, 1"})
-    void another_amount_than_requested_is_a_mismatch(String status, long moved) {
+    void different_amount_is_mismatch(String status, long moved) {
         assertThat(sent(200, entry(status, moved))).isEqualTo(new Mismatch("refunded_minor " + moved));
     }
 
@@ -130,7 +130,7 @@ class LedgerResponsesTest {
         "TWD, USD, amount 15.00 USD",
         "\"amount_minor\":1500, \"amount_minor\":15, amount 0.15 TWD"
     })
-    void an_entry_that_is_not_as_requested_is_a_mismatch(String requested, String reported, String what) {
+    void entry_differing_from_request_is_mismatch(String requested, String reported, String what) {
         String body = entry("OK", 1500).replace(requested, reported);
 
         assertThat(((Mismatch) sent(200, body)).what()).startsWith(what);
@@ -138,7 +138,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void an_entry_under_another_key_is_a_mismatch_even_if_rejected() {
+    void entry_with_different_key_is_mismatch() {
         String body = entry("NOTHING_TO_REFUND", 0).replace(ID, "other");
 
         assertThat(sent(200, body)).isEqualTo(new Mismatch("key other (other, failed)"));
@@ -146,7 +146,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"op", "status", "tx_id", "account_id", "amount_minor", "currency", "refunded_minor"})
-    void an_entry_that_lacks_a_field_proves_nothing(String field) {
+    void entry_with_missing_field_is_inconclusive(String field) {
         String body = entry("OK", 1500).replace("\"" + field + "\"", "\"x\"");
 
         assertThat(sent(200, body))
@@ -167,7 +167,7 @@ class LedgerResponsesTest {
                 "{\"status\":\"OK\",\"status\":\"OK\"}",
                 "{} {}"
             })
-    void a_body_that_is_no_entry_proves_nothing(String body) {
+    void unexpected_body_is_inconclusive(String body) {
         assertThat(sent(200, body))
                 .extracting(ProviderOutcome::text)
                 .asString()
@@ -180,7 +180,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1500\"", "1500.0", "15e2", "null", "99999999999999999999", "true"})
-    void an_amount_that_is_no_whole_number_proves_nothing(String amount) {
+    void non_integer_amount_is_inconclusive(String amount) {
         String body = entry("OK", 1500).replace("\"refunded_minor\":1500", "\"refunded_minor\":" + amount);
 
         assertThat(sent(200, body))
@@ -199,7 +199,7 @@ class LedgerResponsesTest {
                 "account_mismatch",
                 "currency_mismatch"
             })
-    void a_request_that_is_wrong_in_itself_is_declined(String code) {
+    void invalid_request_is_declined(String code) {
         assertThat(sent(422, problem(422, code))).isEqualTo(new Declined(code));
         assertThat(lookedUp(422, problem(422, code))).isEqualTo(new Unknown("http_422_" + code));
     }
@@ -217,7 +217,7 @@ class LedgerResponsesTest {
         "500, internal_error",
         "503, busy"
     })
-    void any_other_problem_leaves_the_outcome_unknown(int status, String code) {
+    void other_errors_leave_outcome_unknown(int status, String code) {
         assertThat(sent(status, problem(status, code))).isEqualTo(new Unknown("http_" + status + "_" + code));
     }
 
@@ -229,14 +229,14 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void only_the_ledgers_own_not_found_is_one() {
-        assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by our key"));
+    void only_ledger_error_code_means_not_found() {
+        assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by idempotency key"));
         assertThat(lookedUp(410, problem(410, "not_found"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(404, entry("OK", 1500))).isInstanceOf(Unknown.class);
     }
 
     @Test
-    void too_many_requests_were_not_sent_and_say_when_to_come_again() {
+    void throttled_request_is_not_sent_and_has_retry_delay() {
         HttpResult answer = new Replied(429, Map.of("retry-after", "7"), problem(429, "rate_limited"));
 
         assertThat(LedgerResponses.sendResult(sendRequest(null), answer).outcome())
@@ -247,7 +247,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {401, 403})
-    void rejected_credentials_were_not_sent(int status) {
+    void rejected_credentials_mean_not_sent(int status) {
         String rejection = problem(status, "signature_invalid");
 
         assertThat(sent(status, rejection)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
@@ -255,7 +255,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void signature_that_the_ledger_saw_before_leaves_the_outcome_unknown() {
+    void replayed_signature_leaves_outcome_unknown() {
         assertThat(sent(401, problem(401, "replayed_request"))).isEqualTo(new Unknown("http_401_replayed_request"));
         assertThat(sent(401, problem(401, "signature_expired")))
                 .isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
@@ -271,7 +271,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void evidence_keeps_the_status_and_the_amount_but_no_balance() {
+    void evidence_keeps_status_and_amount_but_not_balance() {
         var heard = LedgerResponses.sendResult(sendRequest(null), answered(200, entry("OK", 1500)))
                 .response();
 
@@ -282,7 +282,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void evidence_of_any_response_is_bounded() {
+    void evidence_size_is_bounded() {
         var heard = LedgerResponses.sendResult(sendRequest(null), answered(502, "x".repeat(50_000)))
                 .response();
 
@@ -293,7 +293,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void a_very_long_status_is_cut_to_what_can_be_stored() {
+    void long_status_is_truncated() {
         String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
         ProviderResult response = LedgerResponses.sendResult(sendRequest(null), answered(200, body));
 

@@ -36,7 +36,7 @@ class LedgerWebhooksTest {
     private static final String ID = PROVIDER_KEY.value();
 
     @Test
-    void message_that_is_signed_with_either_secret_is_the_ledgers() {
+    void accepts_signature_from_either_secret() {
         assertThat(read(signed(OLD, body("OK", 1500, 1500)))).isInstanceOf(Authentic.class);
         assertThat(read(signed(NEW, body("OK", 1500, 1500)))).isInstanceOf(Authentic.class);
         assertThat(read(signed(secret("somebody else's own, of 32 bytes"), body("OK", 1500, 1500))))
@@ -45,7 +45,7 @@ class LedgerWebhooksTest {
     }
 
     @Test
-    void one_right_signature_among_several_is_enough() {
+    void one_valid_signature_among_several_suffices() {
         Message message = signed(OLD, body("OK", 1500, 1500));
         String several = "v1,bm9uZQ== v1a,bm9uZQ== " + message.header("webhook-signature");
         assertThat(read(message.with("webhook-signature", several))).isInstanceOf(Authentic.class);
@@ -54,7 +54,7 @@ class LedgerWebhooksTest {
     }
 
     @Test
-    void changed_byte_and_changed_id_are_forged() {
+    void rejects_changed_body_or_id() {
         Message message = signed(OLD, body("OK", 1500, 1500));
         assertThat(read(new Message(message.headers(), message.body().replace("1500", "1501"))))
                 .isInstanceOf(Forged.class);
@@ -63,7 +63,7 @@ class LedgerWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"webhook-id", "webhook-timestamp", "webhook-signature"})
-    void message_without_one_of_its_headers_is_forged(String header) {
+    void rejects_missing_header(String header) {
         Message message = signed(OLD, body("OK", 1500, 1500));
         Map<String, List<String>> fewer = new HashMap<>(message.headers());
         fewer.remove(header);
@@ -72,20 +72,20 @@ class LedgerWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-310, 310})
-    void message_of_another_time_is_forged_however_well_it_is_signed(long seconds) {
+    void rejects_timestamp_outside_tolerance(long seconds) {
         assertThat(read(signed(OLD, body("OK", 1500, 1500), Instant.now().getEpochSecond() + seconds)))
                 .isInstanceOfSatisfying(
                         Forged.class, forged -> assertThat(forged.why()).contains("clocks"));
     }
 
     @Test
-    void bytes_that_are_no_text_are_forged() {
+    void rejects_body_that_is_not_text() {
         assertThat(READER.read(signed(OLD, "{}").headers(), new byte[] {(byte) 0xff, '{', '}'}))
                 .isInstanceOf(Forged.class);
     }
 
     @Test
-    void event_says_what_a_lookup_would_say_and_names_our_key() {
+    void event_matches_lookup_result_and_includes_key() {
         ProviderEvent event = event(body("OK", 1500, 1500));
         assertThat(event.id()).isEqualTo("event-1");
         assertThat(event.refundRef().providerKey()).isEqualTo(ID);
@@ -105,7 +105,7 @@ class LedgerWebhooksTest {
                 "{\"type\":\"wallet.opened\",\"data\":{}}",
                 "no JSON"
             })
-    void authentic_message_that_cannot_be_read_is_kept_and_says_nothing(String text) {
+    void unreadable_authentic_webhook_is_stored_without_outcome(String text) {
         ProviderEvent event = event(text);
         assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
         assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Unknown("unreadable_event"));
@@ -113,7 +113,7 @@ class LedgerWebhooksTest {
     }
 
     @Test
-    void nothing_but_secrets_is_taken_as_a_secret() {
+    void rejects_malformed_secret() {
         assertThatIllegalArgumentException().isThrownBy(() -> new LedgerWebhooks(List.of()));
         assertThatIllegalArgumentException().isThrownBy(() -> new LedgerWebhooks(List.of(OLD, NEW, OLD)));
         assertThatIllegalArgumentException()

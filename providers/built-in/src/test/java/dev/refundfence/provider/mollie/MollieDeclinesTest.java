@@ -32,7 +32,7 @@ class MollieDeclinesTest {
         "The payment has been charged back, PAYMENT_DISPUTED, true",
         "The specified amount cannot be refunded, DECLINE_UNCLEAR, false"
     })
-    void a_rejection_keeps_its_words(String detail, ReviewReason review, boolean saysMoneyLeft) {
+    void decline_keeps_provider_message(String detail, ReviewReason review, boolean saysMoneyLeft) {
         ProviderResult result = rejection(detail);
 
         assertThat(result.outcome()).isEqualTo(new Declined("declined_without_code", review, false));
@@ -41,7 +41,7 @@ class MollieDeclinesTest {
     }
 
     @Test
-    void a_long_reason_is_cut_to_its_column() {
+    void long_reason_is_truncated() {
         assertThat(rejection("x".repeat(5_000)).response().reason()).hasSize(Response.MAX_REASON_LENGTH);
     }
 

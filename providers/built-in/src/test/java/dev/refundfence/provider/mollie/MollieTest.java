@@ -59,7 +59,7 @@ class MollieTest {
     }
 
     @Test
-    void every_currency_arrives_and_comes_back_as_requested() {
+    void every_currency_survives_round_trip() {
         for (String currency : TestAccount.currencies()) {
             mollie.capture("tr_" + currency, 100_000, currency);
             assertThat(send(account.newSendRequest("tr_" + currency, new Money(1_234, currency))))
@@ -72,7 +72,7 @@ class MollieTest {
     }
 
     @Test
-    void the_key_lives_too_briefly_for_any_resend() {
+    void key_expires_too_soon_for_resends() {
         SendRequest send = account.newSendRequest("tr_1", TEN);
         send(send);
         mollie.advanceClock(Duration.ofMinutes(61));
@@ -86,7 +86,7 @@ class MollieTest {
     }
 
     @Test
-    void an_equal_refund_waits_an_hour_and_needs_no_person() {
+    void identical_refund_waits_one_hour_without_review() {
         send(account.newSendRequest("tr_1", TEN));
         SendRequest second = account.newSendRequest("tr_1", TEN);
 
@@ -99,14 +99,14 @@ class MollieTest {
     }
 
     @Test
-    void any_other_conflict_is_unknown() {
+    void other_conflicts_leave_outcome_unknown() {
         mollie.injectFaults("tr_1", FakeProvider.Fault.KEY_IN_USE);
 
         assertThat(send(account.newSendRequest("tr_1", TEN))).isEqualTo(new Unknown("http_409"));
     }
 
     @Test
-    void a_problem_of_a_proxy_in_the_same_form_is_unknown() throws IOException {
+    void proxy_error_leaves_outcome_unknown() throws IOException {
         String problem = "{\"status\":503,\"title\":\"Service Unavailable\",\"detail\":\"upstream timed out\"}";
         try (var proxy = new RawServer(answering(503, problem, "Content-Type: application/problem+json"))) {
             var behind = new TestAccount(new MollieProvider(), proxy.address(), mollie.settings());
@@ -117,7 +117,7 @@ class MollieTest {
     }
 
     @Test
-    void a_lost_response_is_found_on_the_second_page_but_not_beyond_it() {
+    void lookup_searches_at_most_two_pages() {
         SendRequest send = account.newSendRequest("tr_1", TEN);
         mollie.injectFaults("tr_1", FakeProvider.Fault.RESPONSE_IS_LOST);
         assertThat(send(send)).isInstanceOf(Unknown.class);
@@ -134,7 +134,7 @@ class MollieTest {
     }
 
     @Test
-    void a_total_that_the_list_lacks_is_unexplained() {
+    void total_missing_from_refund_list_is_unexplained() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.emptyNextRefundLists("tr_1", 1);
         SendRequest send = account.newSendRequest("tr_1", TEN);
@@ -145,8 +145,8 @@ class MollieTest {
 
     @ParameterizedTest
     @CsvSource({"9.99, UNEXPLAINED", "10.00, EXPLAINED"})
-    void a_transfer_is_stopped_if_too_little_remains_and_a_short_list_needs_no_next_link(
-            String remaining, RefundCoverage verdict) throws IOException {
+    void insufficient_remaining_amount_blocks_manual_payout(String remaining, RefundCoverage verdict)
+            throws IOException {
         String payment = """
             {"id":"tr_1","status":"paid","amount":{"currency":"EUR","value":"80.00"},\
             "amountRemaining":{"currency":"EUR","value":"%s"}}""".formatted(remaining);
@@ -190,7 +190,7 @@ class MollieTest {
     }
 
     @Test
-    void a_refund_that_is_newer_than_the_list_leaves_the_payment_unexplained() {
+    void refund_newer_than_list_leaves_total_unexplained() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.onceBeforeNextResponse("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
@@ -198,7 +198,7 @@ class MollieTest {
     }
 
     @Test
-    void a_refund_is_found_below_its_payment_and_else_in_the_accounts_list() {
+    void lookup_tries_payment_then_account_refund_list() {
         mollie.capture("tr_2", 100_000, "EUR");
         mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
@@ -212,7 +212,7 @@ class MollieTest {
     }
 
     @Test
-    void an_old_chargeback_does_not_explain_a_total_that_is_newer_than_the_list() {
+    void old_chargeback_does_not_explain_newer_total() {
         mollie.dispute("tr_1", "received");
         mollie.onceBeforeNextResponse("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
@@ -222,7 +222,7 @@ class MollieTest {
 
     @ParameterizedTest
     @CsvSource({"received, LOST", "reversed, WON"})
-    void a_chargeback_shows_in_its_event_and_in_the_read(String word, Dispute.Status status) {
+    void chargeback_appears_in_event_and_payment_read(String word, Dispute.Status status) {
         mollie.dispute("tr_1", word);
 
         assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).disputes())
@@ -235,7 +235,7 @@ class MollieTest {
     }
 
     @Test
-    void events_of_the_other_mode_unrelated_events_and_thin_events_are_told_apart() {
+    void distinguishes_other_mode_unrelated_and_thin_events() {
         mollie.refundInDashboard("tr_1", 500);
 
         assertThat(hear(mollie.events().getLast().replace("\"test\"", "\"live\"")))
@@ -249,7 +249,7 @@ class MollieTest {
     }
 
     @Test
-    void a_rejection_names_its_one_cause() {
+    void rejected_webhook_reports_specific_cause() {
         assertThat(List.of(
                         account.readWebhook(Map.of(), "{}"),
                         account.readWebhook(mollie.signedWebhook("{ }").headers(), "{}")))
@@ -260,7 +260,7 @@ class MollieTest {
     }
 
     @Test
-    void a_classic_webhook_is_ignored_with_a_warning_that_names_the_fix() {
+    void classic_webhook_is_ignored_with_helpful_warning() {
         assertThat(account.readWebhook(Map.of(), "id=tr_1"))
                 .singleElement()
                 .isInstanceOfSatisfying(

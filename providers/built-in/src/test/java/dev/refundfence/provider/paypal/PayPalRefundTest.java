@@ -11,7 +11,7 @@ class PayPalRefundTest {
 
     @ParameterizedTest
     @CsvSource({"PENDING, echeck", "FAILED, failed", "CANCELLED, cancelled"})
-    void the_reason_of_a_wait_is_not_the_cause_of_a_failure(String status, String reason) {
+    void pending_reason_is_not_used_as_failure_reason(String status, String reason) {
         Json refund = Json.parse("""
             {"id":"R1","amount":{"value":"5.00","currency_code":"EUR"},"status_details":{"reason":"ECHECK"}}""");
 

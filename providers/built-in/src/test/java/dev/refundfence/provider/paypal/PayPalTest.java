@@ -75,7 +75,7 @@ class PayPalTest {
     }
 
     @Test
-    void every_currency_arrives_and_comes_back_as_requested() {
+    void every_currency_survives_round_trip() {
         account.readPayment(send);
         for (String currency : TestAccount.currencies()) {
             paypal.capture(CAPTURE + currency, 100_000, currency);
@@ -90,7 +90,7 @@ class PayPalTest {
     }
 
     @Test
-    void a_send_never_waits_for_a_token_and_an_expired_one_pauses_nothing() {
+    void token_refresh_neither_blocks_sends_nor_pauses_provider() {
         assertThat(send(send)).isEqualTo(new NotSent("no_access_token"));
         paypal.advanceClock(Duration.ofHours(10));
         assertThat(send(send)).isEqualTo(new NotSent("access_token_rejected"));
@@ -102,7 +102,7 @@ class PayPalTest {
     }
 
     @Test
-    void after_the_keys_life_a_repeat_is_rejected_by_its_invoice_id_and_that_is_no_failure() {
+    void duplicate_invoice_id_error_is_not_refund_failure() {
         account.readPayment(send);
         send(send);
         paypal.forgetIdempotencyKeys();
@@ -129,7 +129,7 @@ class PayPalTest {
         "422, REFUND_AMOUNT_EXCEEDED DUPLICATE_INVOICE_ID, unknown",
         "500, REFUND_AMOUNT_EXCEEDED, unknown"
     })
-    void errors(int status, String issues, String expected) {
+    void maps_error_responses_to_outcomes(int status, String issues, String expected) {
         String body = "{\"name\":\"X\",\"details\":[{\"issue\":\"" + issues.replace(" ", "\"},{\"issue\":\"") + "\"}]}";
 
         ProviderResult result = PayPalResponses.sendResult(send, new Replied(status, Map.of(), body));
@@ -143,7 +143,7 @@ class PayPalTest {
     }
 
     @Test
-    void a_dashboards_refund_with_the_payments_references_may_be_ours_and_a_missing_order_says_nothing() {
+    void lookup_is_inconclusive_after_dashboard_refund_or_missing_order() {
         assertThat(lookUp()).isInstanceOf(NotFound.class);
 
         paypal.refundInDashboard(CAPTURE, 1_000);
@@ -154,7 +154,7 @@ class PayPalTest {
     }
 
     @Test
-    void without_its_order_only_a_capture_that_was_never_refunded_is_explained() {
+    void refunded_capture_without_order_is_unexplained() {
         paypal.forgetOrder(CAPTURE);
         assertThat(shown().coverage()).isEqualTo(RefundCoverage.EXPLAINED);
 
@@ -164,7 +164,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @CsvSource({"OPEN, OPEN", "RESOLVED_BUYER_FAVOUR, LOST", "RESOLVED_SELLER_FAVOUR, WON", "ACCEPTED, LOST"})
-    void a_disputes_event_only_asks_for_the_read_that_shows_it(String word, Dispute.Status status) {
+    void dispute_event_only_triggers_payment_read(String word, Dispute.Status status) {
         paypal.dispute(CAPTURE, word);
 
         assertThat(hear(Map.of()))
@@ -182,7 +182,7 @@ class PayPalTest {
         "INQUIRY, NONE, 20.00, WON, UNEXPLAINED",
         "CHARGEBACK, NONE, 20.00, LOST, EXPLAINED"
     })
-    void a_refund_that_has_ended_a_dispute_counts_once(
+    void refund_that_settles_dispute_counts_once(
             String stage, String reason, String refunded, Dispute.Status status, RefundCoverage verdict)
             throws IOException {
         String dispute = """
@@ -200,7 +200,7 @@ class PayPalTest {
     }
 
     @Test
-    void a_capture_that_is_held_for_a_complaint_is_disputed_before_any_list_shows_that() throws IOException {
+    void capture_held_for_complaint_counts_as_disputed() throws IOException {
         PaymentResult result =
                 readScripted("\"PENDING\",\"status_details\":{\"reason\":\"BUYER_COMPLAINT\"}", "{}", "");
 
@@ -210,7 +210,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"message\":\"x\"}", "{\"items\":[],\"links\":[{\"rel\":\"next\"}]}", "[]"})
-    void a_list_of_disputes_that_may_lack_one_is_no_answer(String list) throws IOException {
+    void incomplete_dispute_list_is_inconclusive(String list) throws IOException {
         assertThat(readScripted("\"COMPLETED\"", list, "").read()).isInstanceOf(PaymentRead.NoResponse.class);
     }
 
@@ -232,14 +232,14 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESOLVED_WITH_PAYOUT", "NONE", "SOMETHING_NEW"})
-    void a_dispute_with_an_unclear_outcome_is_left_to_people(String outcome) {
+    void unclear_dispute_outcome_is_left_to_operators(String outcome) {
         paypal.dispute(CAPTURE, outcome);
 
         assertThat(shown().coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
-    void a_reversal_is_no_refund() {
+    void reversal_is_not_treated_as_refund() {
         paypal.refundInDashboard(CAPTURE, 1_000);
         String reversal = paypal.events().getLast().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
 
@@ -258,7 +258,7 @@ class PayPalTest {
                 "https://api.sandbox.paypal.com/v1/notifications/certs/CERT-1/../../../oauth2/token",
                 "http://169.254.169.254/v1/notifications/certs/CERT-1"
             })
-    void no_certificate_is_fetched_for_another_address(String address) {
+    void never_fetches_certificate_from_untrusted_url(String address) {
         paypal.refundInDashboard(CAPTURE, 1_000);
         List<String> asked = new CopyOnWriteArrayList<>();
         paypal.observeRequestsAndResponses((request, response) -> asked.add(request.path()));
@@ -268,7 +268,7 @@ class PayPalTest {
     }
 
     @Test
-    void a_certificate_without_its_chain_verifies_if_it_has_paypals_name() throws IOException {
+    void accepts_paypal_certificate_without_chain() throws IOException {
         paypal.refundInDashboard(CAPTURE, 1_000);
         assertThat(hear(Map.of())).hasOnlyElementsOfType(Authentic.class);
 
@@ -282,7 +282,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @CsvSource({"2019-12-31T23:59:59Z, false", "2119-12-31T23:59:59Z, true", "2120-01-01T00:00:01Z, false"})
-    void the_certificate_must_have_been_valid_when_the_webhook_was_signed(Instant signedAt, boolean isAuthentic) {
+    void certificate_must_be_valid_at_signing_time(Instant signedAt, boolean isAuthentic) {
         paypal.refundInDashboard(CAPTURE, 1_000);
         Webhook webhook = FakePayPal.signed(paypal.events().getLast(), FakePayPal.WEBHOOK_ID, signedAt);
         Map<String, List<String>> headers = new HashMap<>();
@@ -297,7 +297,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @CsvSource({"SALE, sale_id, 30.00", "SALE, sale_id, -30.00", "CAPTURE, capture_id, -30.00"})
-    void a_refund_in_the_shape_of_version_1_is_read_with_its_total(String kind, String field, String amount) {
+    void reads_version_1_refund_format(String kind, String field, String amount) {
         String event = """
             {"event_type":"PAYMENT.%s.REFUNDED","resource":{"id":"R1","%s":"%s","state":"completed",\
             "amount":{"total":"%s","currency":"EUR"},"total_refunded_amount":{"value":"40.00","currency":"EUR"}}}\
@@ -314,7 +314,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"id\":\"R1\",\"sale_id\"", "\"id\""})
-    void the_reversal_of_a_sale_has_its_payment_read(String field) {
+    void sale_reversal_triggers_payment_read(String field) {
         String event = "{\"event_type\":\"PAYMENT.SALE.REVERSED\",\"resource\":{%s:\"%s\"}}".formatted(field, CAPTURE);
 
         assertThat(account.readWebhook(paypal.signedWebhook(event).headers(), event))
@@ -325,7 +325,7 @@ class PayPalTest {
     /** The payment has three refunds, R…0 to R…2. Each one's total leaves out the later ones. */
     @ParameterizedTest
     @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
-    void without_an_order_the_known_refunds_must_add_up_to_their_highest_total(String known, RefundCoverage verdict) {
+    void known_refunds_must_match_total_without_order(String known, RefundCoverage verdict) {
         paypal.captureSubscriptionPayment(CAPTURE, 10_000, "EUR");
         List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundInDashboard(CAPTURE, minor));
 
@@ -333,7 +333,7 @@ class PayPalTest {
     }
 
     @Test
-    void an_order_that_lags_does_not_explain_the_total_of_a_known_refund() throws IOException {
+    void stale_order_does_not_explain_refund_total() throws IOException {
         String capture = """
             {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"100.00"},\
             "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE);
@@ -362,7 +362,7 @@ class PayPalTest {
     }
 
     @Test
-    void the_response_to_a_send_needs_neither_links_nor_an_amount() {
+    void send_response_needs_no_links_or_amount() {
         String minimal = "{\"id\":\"R1\",\"status\":\"COMPLETED\"}";
         String withAmount = minimal.replace("}", ",\"amount\":{\"currency_code\":\"EUR\",\"value\":\"10.00\"}}");
 
@@ -381,7 +381,7 @@ class PayPalTest {
     }
 
     @Test
-    void an_event_that_we_ignore_is_not_rejected_while_the_certificate_cannot_be_fetched() throws IOException {
+    void irrelevant_event_is_ignored_when_certificate_is_unavailable() throws IOException {
         String event = "{\"event_type\":\"CHECKOUT.ORDER.APPROVED\"}";
         try (var server = new RawServer(answering(503, ""))) {
             account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());

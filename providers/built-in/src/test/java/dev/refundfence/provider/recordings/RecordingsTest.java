@@ -65,7 +65,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Plays what the providers really sent to other projects through our adapters. What a message means is taken from its own fields, and the
- * adapter must read the same. Then each fake is compared with the recordings. {@code docs/how-to/test.md} says where the files come from.
+ * adapter must read the same. Then each fake is compared with the recordings. {@code .ci/fetch-recordings} downloads the files.
  */
 @Tag("long")
 @Tag("recordings")
@@ -79,7 +79,7 @@ class RecordingsTest {
     private static final Money ANY_AMOUNT = new Money(100, "USD");
 
     @Test
-    void stripe() throws IOException {
+    void adapter_reads_recorded_stripe_responses() throws IOException {
         try (var playback = new Playback(new StripeProvider())) {
             TestAccount account =
                     playback.account(Map.of("reverse-transfer", "true", "refund-application-fee", "true"));
@@ -170,7 +170,7 @@ class RecordingsTest {
 
     /** Each message is played with its seller. The fake then gets the same direct charges, and the adapter must read the same there. */
     @Test
-    void stripeDirectCharges() throws IOException, PaymentReadException {
+    void adapter_reads_recorded_stripe_direct_charges() throws IOException, PaymentReadException {
         try (var playback = new Playback(new StripeProvider())) {
             TestAccount account = playback.account(Map.of());
             List<Path> files = new ArrayList<>(files(
@@ -341,7 +341,7 @@ class RecordingsTest {
     }
 
     @Test
-    void paypal() throws IOException {
+    void adapter_reads_recorded_paypal_responses() throws IOException {
         try (var playback = new Playback(new PayPalProvider())) {
             List<Exchange> exchanges = new ArrayList<>();
             for (Path file : files(CASSETTES, ".*\\.yml")) {
@@ -463,7 +463,7 @@ class RecordingsTest {
     }
 
     @Test
-    void adyen() throws IOException {
+    void adapter_reads_recorded_adyen_responses() throws IOException {
         try (var playback = new Playback(new AdyenProvider())) {
             String library = "Adyen/adyen-python-api-library/test/";
             String key =
@@ -567,7 +567,7 @@ class RecordingsTest {
     }
 
     @Test
-    void mollie() throws IOException {
+    void adapter_reads_recorded_mollie_responses() throws IOException {
         try (var playback = new Playback(new MollieProvider())) {
             TestAccount account = playback.account(Map.of());
             for (Path file : files("mollie/mollie-api-node/tests/__nock-fixtures__", ".*\\.json")) {

@@ -47,7 +47,7 @@ class DestinationChargeTest {
         "pi_plain, true, false, false, false",
         "pi_plain, true, true, false, false"
     })
-    void only_a_transfer_or_fee_that_exists_is_taken_back(
+    void reverses_transfer_or_fee_only_if_present(
             String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
         TestAccount account = account(transfer, fee);
         SendRequest send = account.newSendRequest(payment, TEN);
@@ -65,7 +65,7 @@ class DestinationChargeTest {
     }
 
     @Test
-    void without_the_settings_the_rejection_names_them() {
+    void error_lists_missing_settings() {
         TestAccount account = account("", "");
 
         assertThat(((PaymentRead.Described) account.readPayment("pi_fee", TEN)).unsupportedReason())
@@ -79,7 +79,7 @@ class DestinationChargeTest {
 
     @ParameterizedTest
     @CsvSource({"true, ''", "'', no", "yes, true"})
-    void half_a_decision_stops_the_start(String transfer, String fee) {
+    void requires_both_transfer_and_fee_settings(String transfer, String fee) {
         assertThat(new StripeProvider().validate(account(transfer, fee).settings()))
                 .singleElement()
                 .asString()

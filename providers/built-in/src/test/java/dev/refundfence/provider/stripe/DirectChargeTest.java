@@ -46,7 +46,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void the_read_the_send_and_every_lookup_act_for_the_seller() throws Exception {
+    void all_requests_use_seller_account() throws Exception {
         SendRequest send = rendered(account, "pi_fee", SELLER);
 
         var paid = (Succeeded) gateway.send(send).outcome();
@@ -63,8 +63,8 @@ class DirectChargeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({", needs its seller", "acct_other, correct the seller"})
-    void a_missing_or_wrong_seller_finds_no_payment_and_pays_nothing(String seller, String fix) {
+    @CsvSource({", seller is missing", "acct_other, correct the seller"})
+    void wrong_or_missing_seller_refunds_nothing(String seller, String fix) {
         var read = (PaymentRead.NoResponse)
                 gateway.readPayment(query("pi_fee", seller)).read();
 
@@ -76,7 +76,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void a_key_belongs_to_one_account_and_a_stored_request_to_one_seller() {
+    void key_and_stored_request_are_scoped_to_seller() {
         SendRequest right = rendered(account, "pi_fee", SELLER);
         SendRequest wrong = copy(right, "acct_other", null, null);
         gateway.send(copy(wrong, "acct_other", null, gateway.render(wrong)));
@@ -97,7 +97,7 @@ class DirectChargeTest {
         "pi_fee, true, false, false",
         "pi_nofee, '', true, false"
     })
-    void the_fee_comes_back_only_on_request_and_if_there_is_one(
+    void refunds_application_fee_only_if_configured_and_present(
             String payment, String transfer, String fee, boolean feeRefunded) {
         TestAccount platform = account(transfer, fee);
         var read = (PaymentRead.Described)
@@ -111,7 +111,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void a_disconnected_seller_is_not_taken_for_rejected_credentials() {
+    void disconnected_seller_is_not_credentials_error() {
         SendRequest send = rendered(account, "pi_fee", SELLER);
         stripe.disconnect(SELLER);
 
@@ -131,7 +131,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void the_connect_endpoint_has_its_own_secret_and_a_sellers_thin_event_is_kept_whole_unless_it_names_a_refund() {
+    void connect_webhooks_use_their_own_secret() {
         stripe.refundInDashboard("pi_fee", 100);
         Webhook webhook = stripe.signedWebhook(stripe.events().getFirst());
         var both = new StripeWebhooks(

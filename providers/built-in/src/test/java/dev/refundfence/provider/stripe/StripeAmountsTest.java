@@ -23,7 +23,7 @@ class StripeAmountsTest {
         "5 UGX, 5, UGX, 500",
         "500.00 MGA, 50000, MGA, 500"
     })
-    void an_amount_is_written_as_stripe_counts_it_and_read_back(String people, long minor, String currency, long wire) {
+    void amount_survives_round_trip_in_stripe_units(String people, long minor, String currency, long wire) {
         Money amount = new Money(minor, currency);
 
         assertThat(amount).hasToString(people);
@@ -36,12 +36,12 @@ class StripeAmountsTest {
     @ValueSource(
             strings = {"BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "PYG", "RWF", "VND", "VUV", "XAF", "XOF", "XPF"
             })
-    void a_currency_without_decimals_is_written_without(String currency) {
+    void zero_decimal_currency_is_sent_in_whole_units(String currency) {
         assertThat(StripeAmounts.toWire(new Money(500, currency))).isEqualTo(500);
     }
 
     @Test
-    void what_has_no_name_in_the_other_money_is_never_rounded() {
+    void unrepresentable_amount_is_never_rounded() {
         assertThatIllegalArgumentException().isThrownBy(() -> StripeAmounts.toWire(new Money(50_050, "MGA")));
         assertThat(StripeAmounts.fromWire(279_050, "isk")).isNull();
         assertThat(StripeAmounts.fromWire(100, "no currency")).isNull();

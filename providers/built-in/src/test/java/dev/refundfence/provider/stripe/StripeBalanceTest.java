@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** A batch's preview shows the balance only if the key may read it. */
 class StripeBalanceTest {
     @Test
-    void the_balance_is_shown_in_its_currency_and_left_out_without_the_permission() throws IOException {
+    void shows_balance_only_with_permission() throws IOException {
         try (var stripe = new FakeStripe()) {
             ProviderGateway gateway =
                     new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();

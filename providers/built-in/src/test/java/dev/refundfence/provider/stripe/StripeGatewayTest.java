@@ -53,7 +53,7 @@ class StripeGatewayTest {
             + PROVIDER_KEY + "&payment_intent=pi_1";
 
     @Test
-    void the_request_names_the_version_the_payment_the_amount_and_our_keys() {
+    void request_includes_version_payment_amount_and_keys() {
         String request = gateway(UNREACHABLE).render(sendRequest(null));
 
         assertThat(request).startsWith("Stripe-Version: " + Stripe.API_VERSION + "\n\n");
@@ -64,7 +64,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void the_form_has_the_parameters_that_stripes_own_library_writes() {
+    void form_parameters_match_stripe_library() {
         SendRequest send = sendRequest(null);
         RefundCreateParams library = RefundCreateParams.builder()
                 .setPaymentIntent(send.providerPaymentId())
@@ -82,7 +82,7 @@ class StripeGatewayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "pi_", "re_1", "pyr_1", "dp_1", "cus_1", "wallet-1/debit-1", "pi_1&amount=1"})
-    void a_payment_of_another_form_is_neither_registered_nor_rendered(String payment) {
+    void rejects_malformed_payment_id(String payment) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(payment));
         assertThatIllegalArgumentException()
@@ -91,7 +91,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void a_resend_is_what_was_stored_to_the_byte_and_under_its_version() throws IOException {
+    void resend_uses_stored_bytes_and_api_version() throws IOException {
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
             gateway(server.address()).send(sendRequest("Stripe-Version: 2020-08-27\n\nas=it&was=then"));
 
@@ -107,7 +107,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void an_answer_that_asks_the_library_to_repeat_is_not_obeyed() throws IOException {
+    void ignores_retry_header_in_response() throws IOException {
         for (int status : List.of(409, 429, 500, 503)) {
             assertThat(requestsOf(answering(status, error("api_error", "x", ""), "Stripe-Should-Retry: true")))
                     .hasSize(2);
@@ -116,7 +116,7 @@ class StripeGatewayTest {
 
     /** Shows why we do not use the library's HTTP client: even with retries off, it sends this request twice. */
     @Test
-    void left_to_its_own_client_the_library_repeats_a_request() throws IOException {
+    void stripe_library_retries_with_default_client() throws IOException {
         try (RawServer server = new RawServer(closingWithoutResponse())) {
             StripeClient alone = StripeClient.builder()
                     .setMaxNetworkRetries(0)
@@ -146,7 +146,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void a_refund_whose_id_is_known_is_asked_for_by_it() throws IOException {
+    void looks_up_known_refund_by_id() throws IOException {
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
             assertThat(gateway(server.address())
                             .lookUp(known("re_1"), LookupWay.PROVIDER_ID)
@@ -157,7 +157,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void a_page_of_refunds_with_the_most_metadata_is_read() throws IOException {
+    void reads_page_with_maximum_metadata() throws IOException {
         String labels = IntStream.range(0, 48)
                 .mapToObj(n -> "\"%040d\":\"%s\",".formatted(n, "v".repeat(500)))
                 .collect(Collectors.joining());
@@ -180,7 +180,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void a_long_list_is_asked_for_page_by_page_as_far_as_the_contract_goes() throws IOException {
+    void paginates_up_to_contract_limit() throws IOException {
         String others = refund("succeeded").replace("re_1", "re_9").replace(PROVIDER_KEY.value(), "anothers");
         try (RawServer server = new RawServer(answering(200, page(true, others)))) {
             assertThat(gateway(server.address())
@@ -194,7 +194,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void a_page_of_a_hundred_refunds_is_read_to_its_end() throws IOException {
+    void reads_full_page_of_hundred_refunds() throws IOException {
         String other = refund("succeeded").replace(PROVIDER_KEY.value(), "anothers" + "x".repeat(400));
         String[] refunds = new String[100];
         java.util.Arrays.fill(refunds, other);
@@ -208,7 +208,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void claim_covers_five_slow_requests() {
+    void claim_lease_covers_five_slow_requests() {
         var contract = gateway(UNREACHABLE).contract();
 
         assertThat(contract.longestCallTimeout())
@@ -217,7 +217,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void stored_request_may_have_an_older_version_and_no_other_parameters() {
+    void stored_request_may_differ_only_in_api_version() {
         ProviderGateway stripe = gateway(UNREACHABLE);
         String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
 
@@ -235,7 +235,7 @@ class StripeGatewayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"../charges/ch_1", "..", "re_1?expand=charge", "re_1&charge=ch_2", "re_1#", "re%2f1"})
-    void refund_id_that_would_change_an_address_is_neither_read_nor_asked_for(String id) throws IOException {
+    void rejects_refund_id_that_would_alter_url(String id) throws IOException {
         assertThat(StripeBody.parse(refund("succeeded").replace("re_1", id)).parseRefund())
                 .isNull();
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
@@ -246,7 +246,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void any_refund_is_found_by_its_id_and_only_stripe_itself_can_deny_one() throws IOException {
+    void only_stripe_error_means_refund_not_found() throws IOException {
         try (RawServer server = new RawServer(
                 answering(200, refund("requires_action")),
                 answering(200, refund("succeeded")),

@@ -38,7 +38,7 @@ class StripeListingTest {
     }
 
     @Test
-    void our_key_finds_ours_and_only_ours_is_kept_as_evidence() {
+    void finds_refund_by_key_and_stores_only_it() {
         ProviderResult found = read(page(true, ANOTHERS), page(false, BY_HAND, OURS));
 
         assertThat(found.outcome()).isEqualTo(new Succeeded("re_1"));
@@ -46,13 +46,13 @@ class StripeListingTest {
     }
 
     @Test
-    void a_refund_of_the_same_amount_that_was_made_by_hand_is_a_question_for_an_operator() {
+    void dashboard_refund_of_same_amount_is_ambiguous() {
         assertThat(read(page(false, ANOTHERS, BY_HAND)).outcome()).isEqualTo(new Ambiguous(List.of("re_3")));
         assertThat(read(page(false, BY_HAND.replace("1500", "1400"))).outcome()).isInstanceOf(NotFound.class);
     }
 
     @Test
-    void one_that_was_made_by_hand_before_ours_was_asked_for_is_none_of_ours() {
+    void earlier_dashboard_refund_is_not_ours() {
         assertThat(read(page(false, BY_HAND.replace("1700000000", "1699990000")))
                         .outcome())
                 .isInstanceOf(NotFound.class);
@@ -66,13 +66,13 @@ class StripeListingTest {
     }
 
     @Test
-    void the_whole_list_without_ours_did_not_find_it() {
+    void complete_list_without_our_refund_means_not_found() {
         assertThat(read(page(false)).outcome()).isInstanceOf(NotFound.class);
         assertThat(read(page(true, ANOTHERS), page(false, ANOTHERS)).outcome()).isInstanceOf(NotFound.class);
     }
 
     @Test
-    void ours_with_another_amount_is_a_mismatch() {
+    void different_amount_is_mismatch() {
         assertThat(read(page(false, OURS.replace("1500", "1400"))).outcome()).isInstanceOf(Mismatch.class);
     }
 
@@ -85,7 +85,7 @@ class StripeListingTest {
                 "{\"object\":\"list\",\"data\":[],\"has_more\":true}",
                 "{\"data\":[],\"has_more\":false}"
             })
-    void a_page_that_cannot_be_read_says_nothing(String broken) {
+    void unreadable_page_is_inconclusive(String broken) {
         assertThat(read(broken).outcome())
                 .extracting(ProviderOutcome::text)
                 .asString()
@@ -93,7 +93,7 @@ class StripeListingTest {
     }
 
     @Test
-    void a_list_that_does_not_say_that_it_ended_did_not_end() {
+    void list_without_end_marker_is_incomplete() {
         assertThat(read("{\"object\":\"list\",\"data\":[" + ANOTHERS + "]}").outcome())
                 .isEqualTo(new Unknown("list_too_long"));
     }

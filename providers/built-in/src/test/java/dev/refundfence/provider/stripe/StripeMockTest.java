@@ -67,7 +67,7 @@ class StripeMockTest {
     }
 
     @Test
-    void a_refund_is_taken_and_its_answer_understood() {
+    void sends_refund_and_parses_response() {
         SendRequest send = sendRequest("pi_1", new Money(1500, "USD"), null);
         ProviderResult response = gateway.send(sendRequest("pi_1", new Money(1500, "USD"), gateway.render(send)));
 
@@ -76,7 +76,7 @@ class StripeMockTest {
     }
 
     @Test
-    void a_charge_without_a_payment_intent_is_found_listed_and_refunded() throws Exception {
+    void finds_and_refunds_charge_without_payment_intent() throws Exception {
         SendRequest send = sendRequest("ch_1", new Money(1500, "USD"), null);
 
         assertThat(gateway.findPayment("ch_1").providerPaymentId()).isEqualTo("ch_1");
@@ -88,14 +88,14 @@ class StripeMockTest {
     }
 
     @Test
-    void a_payment_is_read() {
+    void reads_payment() {
         assertThat(gateway.readPayment(StripeSends.query(new Money(1500, "USD"), 0L))
                         .read())
                 .isInstanceOf(PaymentRead.Described.class);
     }
 
     @Test
-    void its_lists_and_refunds_are_read_and_are_not_ours() {
+    void lookups_do_not_match_unrelated_refunds() {
         assertThat(gateway.lookUp(StripeSends.known("re_1"), LookupWay.PROVIDER_ID)
                         .outcome())
                 .isInstanceOf(Mismatch.class);

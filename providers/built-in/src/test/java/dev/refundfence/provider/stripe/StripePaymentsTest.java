@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StripePaymentsTest extends ScriptedPayment {
 
     @Test
-    void a_sellers_charge_that_a_platforms_transfer_has_made_is_unsupported() {
+    void charge_created_by_platform_transfer_is_unsupported() {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"succeeded","source_transfer":"tr_1","currency":"eur",\
             "amount":9000,"amount_captured":9000,"amount_refunded":0,"disputed":false}""";
@@ -48,7 +48,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "succeeded, false, true, ENDED, 0",
         "succeeded, true, false, DONE, 9000"
     })
-    void the_status_of_a_charge_outvotes_its_captured_amount(
+    void charge_status_overrides_captured_amount(
             String status, boolean captured, boolean refunded, Capture capture, long minor) throws Exception {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"%s","captured":%s,"refunded":%s,"amount":9000,\
@@ -64,7 +64,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_total_that_agrees_with_our_books_hides_no_refund() {
+    void matching_total_does_not_hide_external_refund() {
         assertThat(read(500, intent(9000, 500, false), page(false, byHand("500")))
                         .refunds())
                 .hasSize(1);
@@ -73,7 +73,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"0, false", "500, true", "500, false"})
-    void a_newer_refund_does_not_make_up_for_one_that_the_list_lacks(long known, boolean oursCameBack) {
+    void newer_refund_does_not_replace_unlisted_refund(long known, boolean oursCameBack) {
         String list = oursCameBack
                 ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))
                 : page(false, byHand("500"));
@@ -86,7 +86,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 1"})
-    void a_refund_that_fails_after_the_list_does_not_explain_the_later_total(boolean newOneIsListed, int reported) {
+    void refund_failing_after_listing_leaves_total_unexplained(boolean newOneIsListed, int reported) {
         String intent = intent(9000, 500, false);
         String cameBack = byHand("500").replace("succeeded", "failed");
         String later = newOneIsListed ? page(false, byHand("300"), cameBack) : page(false, cameBack);
@@ -99,7 +99,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_dispute_that_only_the_later_total_shows_is_listed() {
+    void dispute_appearing_during_read_is_listed() {
         String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"needs_response\"}";
 
         PaymentResult result = read(
@@ -109,7 +109,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_list_that_lacks_a_refund_of_our_books_explains_no_lower_total() {
+    void list_missing_known_refund_leaves_total_unexplained() {
         assertThat(shown(read(500, intent(9000, 0, false), page(false))).coverage())
                 .isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(shown(read(500, intent(25000, 16000, false), page(false, byHand("16000"))))
@@ -118,7 +118,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_list_that_is_too_long_is_enough_if_the_total_agrees_with_our_books() {
+    void overlong_list_suffices_if_total_matches_records() {
         String[] responses = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
 
         assertThat(shown(read(900, responses)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
@@ -133,7 +133,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_total_of_zero_is_listed_only_if_our_books_have_refunds() {
+    void zero_total_triggers_listing_only_with_recorded_refunds() {
         String intent = intent(9000, 0, false);
 
         assertThat(read(1500, intent, page(false, StripeSends.failed("declined")))
@@ -144,7 +144,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_payment_in_another_currency_shows_its_disputes_and_refunds_too() {
+    void other_currency_payment_shows_disputes_and_refunds() {
         String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"lost\"}";
 
         PaymentResult result = read(
@@ -175,7 +175,7 @@ class StripePaymentsTest extends ScriptedPayment {
             10000 | 2000  | 1000 1000   | EXPLAINED   | 1000
             10000 | 1300  | 1000 300    | EXPLAINED   | 1000 300
             """)
-    void another_total_is_listed_without_the_released_rest_of_a_partial_capture(
+    void refund_list_omits_released_uncaptured_amount(
             long authorised, long refunded, String listed, RefundCoverage verdict, String reported) {
         String[] refunds =
                 Stream.of(listed.split(" ")).map(StripePaymentsTest::byHand).toArray(String[]::new);
@@ -193,7 +193,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_released_rest_of_this_refunds_amount_may_be_a_real_refund_and_explains_nothing() {
+    void uncaptured_amount_equal_to_refund_is_ambiguous() {
         long amount = StripeSends.sendRequest(null).amount().minor();
 
         PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
@@ -209,7 +209,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "'', EXPLAINED, 1, SUCCEEDED",
         ", EXPLAINED, 1, SUCCEEDED"
     })
-    void the_balance_transaction_tells_a_released_rest_from_a_refund(
+    void balance_transaction_distinguishes_released_amount_from_refund(
             String category, RefundCoverage verdict, int reported, Status status) {
         String refund = "{\"balance_transaction\":\"txn_1\"," + byHand("1500").substring(1);
         String transaction = category == null ? null : "{\"reporting_category\":\"" + category + "\"}";
@@ -224,7 +224,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_released_rest_is_found_as_no_refund() {
+    void released_uncaptured_amount_is_not_found_as_refund() {
         String large = "{\"balance_transaction\":\"txn_1\"," + byHand("16000").substring(1);
 
         assertThat(found(large, intent(25000, 16000, false))).isNull();
@@ -233,7 +233,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void an_entry_that_may_be_the_released_rest_is_not_confirmed_while_a_request_about_it_gets_no_answer() {
+    void possible_uncaptured_release_stays_unconfirmed_without_response() {
         String rest = "{\"balance_transaction\":\"txn_1\"," + byHand("1000").substring(1);
         String intent = intent(10000, 1000, false);
         List<String> bodies = List.of(rest, intent, page(false, rest));
@@ -252,7 +252,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_lookup_that_asks_for_the_payment_passes_its_total_on() {
+    void lookup_reports_payments_refunded_total() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(10000, 5, false)));
 
@@ -261,7 +261,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_lookup_that_sees_a_dispute_asks_for_a_read() {
+    void lookup_that_finds_dispute_triggers_payment_read() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(9000, 5, true)));
 
@@ -270,7 +270,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_refund_that_is_not_shown_to_be_the_released_rest_is_found_as_it_appears() {
+    void entry_counts_as_refund_unless_proven_uncaptured_release() {
         String rest = byHand("1000");
         String intent = intent(10000, 1005, false);
         String pending = rest.replace("succeeded", "pending");
@@ -288,7 +288,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void the_list_after_a_lost_response_does_not_report_the_released_rest() {
+    void lookup_after_lost_response_omits_uncaptured_release() {
         String list = page(false, byHand("5"), byHand("16000"));
 
         assertThat(lookedUp(list, intent(25000, 16005, false))).containsExactly("re_5");
@@ -305,7 +305,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_follow_up_always_lists_the_refunds_and_gives_no_new_hint() {
+    void follow_up_read_lists_refunds_without_new_hint() {
         String failed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
@@ -317,7 +317,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_total_that_may_be_the_released_rest_is_listed_although_it_equals_the_books() {
+    void possible_uncaptured_release_forces_refund_listing() {
         PaymentResult result =
                 read(1500, intent(10500, 1500, false), page(false, StripeSends.failed("lost_card"), byHand("1500")));
 
@@ -325,7 +325,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void an_entry_that_only_looks_like_the_rest_stops_a_smaller_transfer_but_no_smaller_send() {
+    void possible_uncaptured_release_blocks_payout_but_not_send() {
         String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
         var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
 
@@ -335,7 +335,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_list_without_an_end_explains_nothing_but_its_refunds_are_reported() {
+    void incomplete_list_reports_refunds_but_total_stays_unexplained() {
         PaymentResult result = read(0, intent(9000, 3, false), page(true, byHand("1")), page(true, byHand("2")));
 
         assertThat(shown(result).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
@@ -344,7 +344,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_listed_refund_with_the_key_that_is_about_to_be_sent_is_noticed() {
+    void detects_listed_refund_with_key_about_to_be_sent() {
         assertThat(shown(read(0, intent(9000, 1500, false), page(false, StripeSends.refund("succeeded"))))
                         .coverage())
                 .isEqualTo(RefundCoverage.CONTAINS_THIS_REFUND);
@@ -357,7 +357,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "won, false, [WON]",
         "warning_needs_response, false, []"
     })
-    void the_disputes_of_a_disputed_charge_are_listed(String status, boolean open, String reported) {
+    void lists_disputes_of_disputed_charge(String status, boolean open, String reported) {
         String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"" + status + "\"}";
 
         PaymentResult result = read(0, intent(9000, 0, true), page(false, dispute));

@@ -20,7 +20,7 @@ class StripeReadsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
-    void a_response_that_lacks_something_is_no_answer(String text, String replacement) {
+    void incomplete_response_is_inconclusive(String text, String replacement) {
         assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
                 .extracting(NotSent::why)
                 .asString()
@@ -28,7 +28,7 @@ class StripeReadsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_disputed_charge_without_a_listed_dispute_is_no_answer() {
+    void disputed_charge_without_listed_dispute_is_inconclusive() {
         assertThat(notSent(read(0, intent(9000, 0, true), page(false))).reason())
                 .isEqualTo(StopReason.UNREACHABLE);
     }
@@ -38,10 +38,10 @@ class StripeReadsTest extends ScriptedPayment {
         "401, invalid_request_error, '', CREDENTIALS_REJECTED, credentials_rejected",
         "403, invalid_request_error, '', CREDENTIALS_REJECTED, read access to PaymentIntents and Charges",
         "403, of_a_proxy, '', UNREACHABLE, http_403",
-        "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, does not know the payment",
+        "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, cannot find the payment",
         "500, api_error, '', UNREACHABLE, http_500"
     })
-    void an_error_says_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
+    void read_error_explains_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
         NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, Map.of(), error(type, code, "")))));
 
         assertThat(notSent.reason()).isEqualTo(reason);
@@ -49,7 +49,7 @@ class StripeReadsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_later_request_names_its_own_permission() {
+    void permission_error_identifies_missing_permission() {
         List<HttpResult> responses = List.of(
                 new Replied(200, Map.of(), intent(9000, 0, true)),
                 new Replied(403, Map.of(), error("invalid_request_error", "", "")));
@@ -58,7 +58,7 @@ class StripeReadsTest extends ScriptedPayment {
     }
 
     @Test
-    void silence_and_a_rate_limit_are_not_sent() {
+    void timeout_or_rate_limit_means_not_sent() {
         Duration wait = Duration.ofSeconds(7);
 
         assertThat(notSent(readFrom(0, List.of(new HttpResult.NoResponse("timeout")))))

@@ -42,7 +42,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void every_status_is_what_stripe_says_it_is() {
+    void maps_each_refund_status_to_outcome() {
         assertThat(sent(200, refund("succeeded"))).isEqualTo(new Succeeded("re_1"));
         assertThat(sent(200, refund("pending"))).isEqualTo(new Pending("re_1", "pending"));
         assertThat(sent(200, refund("requires_action")))
@@ -55,7 +55,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void a_wait_for_bank_details_names_its_end_and_not_the_customer() {
+    void awaiting_bank_details_shows_deadline_without_personal_data() {
         String body = refund("requires_action").replace("\"created\"", """
             "next_action":{"type":"display_details","display_details":{"expires_at":1800000000,\
             "email_sent":{"email_sent_to":"private@example.org"}}},"created"\
@@ -82,7 +82,7 @@ class StripeResponsesTest {
         "400, charge_not_refundable, No., false",
         "503, charge_already_refunded, No., false"
     })
-    void a_rejection_that_says_that_money_has_left_is_a_hint(int status, String code, String message, boolean hint) {
+    void decline_can_signal_external_money(int status, String code, String message, boolean hint) {
         String body = error("invalid_request_error", code, "").replace("private", message);
 
         assertThat(StripeResponses.sendResult(sendRequest(null), new Replied(status, Map.of(), body))
@@ -93,7 +93,7 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"charge_for_pending_refund_disputed, true", "declined, false"})
-    void a_failure_because_of_a_dispute_is_a_hint(String reason, boolean hint) {
+    void failure_due_to_dispute_signals_external_money(String reason, boolean hint) {
         Replied failed = new Replied(200, Map.of(), StripeSends.failed(reason));
 
         assertThat(StripeResponses.lookupResult(sendRequest(null), failed)
@@ -109,7 +109,7 @@ class StripeResponsesTest {
         "canceled, failure_reason, insufficient_funds, DECLINE_UNCLEAR",
         "failed, failure_reason, insufficient_funds, INSUFFICIENT_BALANCE"
     })
-    void only_a_refund_that_failed_for_lack_of_funds_waits_for_a_top_up(
+    void only_insufficient_funds_failure_waits_for_top_up(
             String status, String field, String code, ReviewReason review) {
         assertThat(sent(
                         200,
@@ -121,7 +121,7 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"object", "id", "amount"})
-    void an_unreadable_answer_names_the_field_and_not_its_value(String field) {
+    void parse_error_includes_field_but_not_value(String field) {
         assertThat(sent(
                         200,
                         Json.parse(refund("pending")).with(field, "Ann Miller").toJson()))
@@ -129,7 +129,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void a_reason_is_passed_on() {
+    void failure_reason_is_passed_through() {
         assertThat(sent(200, refund("pending").replace("\"created\"", "\"pending_reason\":\"charge_pending\",\"c\"")))
                 .isEqualTo(new Pending("re_1", "charge_pending"));
         assertThat(sent(200, refund("failed").replace("\"created\"", "\"failure_reason\":\"declined\",\"c\"")))
@@ -143,7 +143,7 @@ class StripeResponsesTest {
         "1500, 1499, amount 14.99 EUR",
         "\"provider_key\":\", \"provider_key\":\"x, key x"
     })
-    void a_refund_that_is_not_as_requested_is_a_mismatch(String requested, String reported, String what) {
+    void refund_differing_from_request_is_mismatch(String requested, String reported, String what) {
         String body = refund("succeeded").replace(requested, reported);
 
         assertThat(sent(200, body))
@@ -155,7 +155,7 @@ class StripeResponsesTest {
     @ParameterizedTest
     @CsvSource({"charge_already_refunded, charge, charge_already_refunded", "amount_too_large, amount, amount_too_large"
     })
-    void a_rejection_of_the_payment_or_the_amount_declines_this_request(String code, String param, String declined) {
+    void payment_or_amount_error_means_declined(String code, String param, String declined) {
         String body = error("invalid_request_error", code, param);
 
         assertThat(sent(400, body)).isEqualTo(new Declined(declined));
@@ -177,7 +177,7 @@ class StripeResponsesTest {
         "500, api_error, ''",
         "503, api_error, charge_already_refunded"
     })
-    void every_other_error_is_unknown(int status, String type, String code) {
+    void other_errors_leave_outcome_unknown(int status, String type, String code) {
         assertThat(sent(status, error(type, code, "charge"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(status, error(type, code, "charge"))).isInstanceOf(Unknown.class);
     }
@@ -191,7 +191,7 @@ class StripeResponsesTest {
         "400, charge_already_refunded, false",
         "503, '', false"
     })
-    void only_a_rejection_for_the_accounts_rate_limit_lowers_our_rate(int status, String code, boolean lowers) {
+    void only_account_rate_limit_error_slows_sending(int status, String code, boolean lowers) {
         var response = new Replied(status, Map.of(), error("invalid_request_error", code, ""));
 
         assertThat(new StripeProvider().isRateLimited(response)).isEqualTo(lowers);
@@ -219,7 +219,7 @@ class StripeResponsesTest {
                 "<html>",
                 "{\"object\":\"refund\",\"id\":\"re_1\""
             })
-    void an_answer_that_cannot_be_read_is_unknown(String body) {
+    void unreadable_response_leaves_outcome_unknown(String body) {
         assertThat(sent(200, body))
                 .extracting(ProviderOutcome::text)
                 .asString()
@@ -227,7 +227,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void an_id_that_we_cannot_keep_is_not_read() {
+    void rejects_id_that_cannot_be_stored() {
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(255))))
                 .isInstanceOf(Succeeded.class);
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(256))))
@@ -237,7 +237,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void an_amount_that_is_no_whole_number_is_not_read() {
+    void rejects_non_integer_amount() {
         assertThat(sent(200, refund("succeeded").replace("1500", "\"1500\"")))
                 .extracting(ProviderOutcome::text)
                 .asString()
@@ -249,7 +249,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void evidence_names_the_refund_and_has_no_personal_data() {
+    void evidence_identifies_refund_without_personal_data() {
         ProviderResult done =
                 StripeResponses.sendResult(sendRequest(null), new Replied(200, Map.of(), refund("succeeded")));
         ProviderResult rejected = StripeResponses.sendResult(
@@ -280,7 +280,7 @@ class StripeResponsesTest {
         "400, param, amount, amount_declined, DECLINE_UNCLEAR",
         "400, code, charge_not_captured, charge_not_captured, NOT_CAPTURED"
     })
-    void a_rejection_keeps_stripes_own_code_or_is_named_after_its_message(
+    void decline_code_comes_from_stripe_code_or_message(
             int status, String field, String value, String code, ReviewReason review) {
         String body = "{\"error\":{\"type\":\"invalid_request_error\",\"" + field + "\":\"" + value + "\"}}";
         assertThat(sent(status, body)).isEqualTo(new Declined(code, review, false));
@@ -289,13 +289,13 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"charge_disputed", "refund_disputed_payment"})
-    void a_rejection_for_a_dispute_is_not_final(String code) {
+    void decline_due_to_dispute_is_not_final(String code) {
         assertThat(sent(400, error("invalid_request_error", code, "charge")))
                 .isEqualTo(new Declined(code, ReviewReason.PAYMENT_DISPUTED, false));
     }
 
     @Test
-    void a_failure_for_a_dispute_is_not_final() {
+    void failure_due_to_dispute_is_not_final() {
         assertThat(lookedUp(200, StripeSends.failed("charge_for_pending_refund_disputed")))
                 .hasFieldOrPropertyWithValue("reviewReason", ReviewReason.PAYMENT_DISPUTED);
     }

@@ -64,7 +64,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void a_message_that_is_signed_with_any_of_the_secrets_is_stripes() {
+    void accepts_signature_from_any_configured_secret() {
         assertThat(read(signed(OLD, "{}", NOW), "{}")).isInstanceOf(Authentic.class);
         assertThat(read(signed(NEW, "{}", NOW), "{}")).isInstanceOf(Authentic.class);
         assertThat(read(signed(NEW, "{}", NOW) + ",v1=00,v0=00", "{}")).isInstanceOf(Authentic.class);
@@ -77,20 +77,20 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-301, 301})
-    void a_message_of_another_time_is_forged_however_well_it_is_signed(long seconds) {
+    void rejects_timestamp_outside_tolerance(long seconds) {
         assertThat(read(signed(OLD, "{}", NOW + seconds), "{}")).isInstanceOf(Forged.class);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "t", "t=", "t=x,v1=00", "v1=00", "t=1800000000", "t=99999999999999999999,v1=00", "t=1,t"})
-    void a_header_of_any_form_is_at_worst_forged(String header) {
+    void malformed_header_is_rejected_without_exception(String header) {
         assertThat(read(header, "{}")).isInstanceOf(Forged.class);
         assertThat(READER.read(Map.of(), new byte[] {(byte) 0xff})).isInstanceOf(Forged.class);
     }
 
     @Test
-    void a_rejection_names_its_one_cause() {
+    void rejected_webhook_reports_specific_cause() {
         assertThat(List.of("", signed("whsec_" + "x".repeat(32), "{}", NOW - 301), signed(OLD, "{}", NOW - 301)))
                 .map(header -> ((Forged) read(header, "{}")).why())
                 .satisfiesExactly(
@@ -105,7 +105,7 @@ class StripeWebhooksTest {
         "v1.charge.dispute.closed, dp_1, true",
         "v1.refund.failed, re_1, false"
     })
-    void a_thin_event_is_stored_whole_unless_it_names_a_refund(String type, String object, boolean isStoredWhole) {
+    void thin_event_without_refund_id_is_stored_whole(String type, String object, boolean isStoredWhole) {
         String thin = "{\"id\":\"evt_1\",\"type\":\"%s\",\"related_object\":{\"id\":\"%s\"}}".formatted(type, object);
 
         assertThat(event(thin).response().payload().equals(thin)).isEqualTo(isStoredWhole);
@@ -113,13 +113,13 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void a_header_of_very_many_parts_does_not_overflow_the_stack() {
+    void huge_header_does_not_overflow_stack() {
         assertThat(read("t=" + NOW + ",a=0".repeat(100_000), "{}")).isInstanceOf(Forged.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"refund.created", "refund.updated", "refund.failed", "charge.refund.updated"})
-    void an_event_of_a_refund_says_what_a_lookup_would_say(String type) {
+    void refund_event_matches_lookup_result(String type) {
         ProviderEvent event = event(body(type, refund("succeeded")));
 
         assertThat(event.id()).isEqualTo("evt_1");
@@ -137,7 +137,7 @@ class StripeWebhooksTest {
             "livemode":true,"account":"acct_seller"  | OfOtherAccount | OfOtherAccount
             "livemode":true                          | OfOtherAccount | OfOtherAccount
             """)
-    void an_event_names_its_seller_or_its_other_mode(String fields, String ofRefund, String ofDispute) {
+    void event_identifies_seller_or_other_mode(String fields, String ofRefund, String ofDispute) {
         assertThat(List.of(
                         body("refund.created", refund("succeeded")),
                         body("charge.dispute.created", "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\"}")))
@@ -147,7 +147,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void a_refunded_charge_reports_its_newest_refund_if_it_names_any() {
+    void refunded_charge_event_reports_newest_refund() {
         String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
 
         assertThat(event(body("charge.refunded", charge)).refundRef().providerRefundId())
@@ -163,8 +163,7 @@ class StripeWebhooksTest {
         "charge.refunded, 25000, 500, 0",
         "charge.captured, 25000, 0,"
     })
-    void a_charge_hints_at_its_refunded_total_unless_that_may_include_a_released_rest(
-            String type, long authorised, long refunded, Long total) {
+    void charge_event_reports_total_unless_partially_captured(String type, long authorised, long refunded, Long total) {
         assertThat(StripeEvents.read("acct_1/test", body(type, charge(authorised, refunded, ""))))
                 .isEqualTo(
                         total == null
@@ -173,7 +172,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void an_event_with_a_refund_carries_its_hint() {
+    void refund_event_includes_payment_hint() {
         String disputed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(List.of(
@@ -186,7 +185,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void an_unreadable_dispute_is_a_hint_if_it_names_its_payment() {
+    void unreadable_dispute_event_still_flags_payment() {
         String withoutId = "{\"payment_intent\":\"pi_1\",\"charge\":\"ch_1\"}";
 
         assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.created", withoutId)))
@@ -196,7 +195,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"x\":1", "\"status\":null", "\"status\":\"cancelled\"", "\"status\":\"paid\""})
-    void a_refund_with_the_status_of_an_old_version_is_reported_by_its_id(String status) {
+    void refund_with_legacy_status_is_reported_by_id(String status) {
         String old = refund("old").replace("\"status\":\"old\"", status);
 
         assertThat(event(body("charge.refund.updated", old)).refund())
@@ -220,7 +219,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void a_refund_that_was_made_by_hand_is_reported_by_its_id_alone() {
+    void dashboard_refund_is_reported_by_id_only() {
         String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
 
         assertThat(event(body("refund.created", byHand)).refundRef())
@@ -230,7 +229,7 @@ class StripeWebhooksTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "[]", "no JSON", "{\"id\":\"evt_1\"}", "{\"data\":{\"object\":{\"object\":\"refund\"}}}"})
-    void an_authentic_message_that_cannot_be_read_is_kept_and_says_nothing(String text) {
+    void unreadable_authentic_webhook_is_stored_without_outcome(String text) {
         ProviderEvent event = event(text);
 
         assertThat(event.id()).isNotEmpty();
@@ -248,7 +247,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void nothing_but_secrets_is_taken_as_a_secret() {
+    void rejects_malformed_secret() {
         assertThatIllegalArgumentException().isThrownBy(() -> new StripeWebhooks("acct_1/test", List.of()));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new StripeWebhooks("acct_1/test", List.of(OLD, "hidden")))
@@ -264,7 +263,7 @@ class StripeWebhooksTest {
                 "v1.payout.paid",
                 "v2.core.event_destination.ping"
             })
-    void an_event_that_shows_no_refund_of_a_payment_is_ignored(String type) {
+    void ignores_event_unrelated_to_payment_refunds(String type) {
         assertThat(StripeEvents.read("acct_1/test", body(type, "{\"id\":\"x_1\"}")))
                 .isEqualTo(new WebhookMessage.Ignored());
     }
@@ -282,8 +281,7 @@ class StripeWebhooksTest {
         "warning_under_review,,",
         "warning_closed,,"
     })
-    void a_dispute_names_both_ids_of_its_payment_and_an_inquiry_is_ignored(
-            String word, String kind, Dispute.Status status) {
+    void dispute_has_both_payment_ids_and_inquiry_is_ignored(String word, String kind, Dispute.Status status) {
         String event = """
                 {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
                 "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}
@@ -312,7 +310,7 @@ class StripeWebhooksTest {
         "-5000 5000 -5000 2000,3000",
         "-5500 5500 -5400,5000"
     })
-    void a_lost_dispute_counts_without_the_part_that_came_back(String moves, long lost) {
+    void lost_dispute_excludes_recovered_amount(String moves, long lost) {
         String dispute = """
                 {"id":"dp_1","charge":"ch_1","status":"lost","currency":"eur","amount":5000,
                 "balance_transactions":[{"amount":%s}]}""".formatted(moves.replace(" ", "},{\"amount\":"));
@@ -325,7 +323,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-5", "1.5", "\"7\"", "99999999999999999999"})
-    void a_dispute_with_an_unusable_amount_has_none(String amount) {
+    void invalid_dispute_amount_is_omitted(String amount) {
         String dispute = "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"status\":\"lost\",\"currency\":\"eur\",\"amount\":"
                 + amount + "}";
         assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.closed", dispute)))

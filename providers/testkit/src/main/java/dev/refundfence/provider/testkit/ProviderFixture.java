@@ -133,7 +133,7 @@ public abstract class ProviderFixture {
 
     /** The body of a webhook about our refund. */
     protected String event(RefundCase reported) {
-        throw new AssertionError("there is a webhook secret: override event");
+        throw new AssertionError("the fixture has a webhook secret: override event");
     }
 
     /** A changed copy of a webhook's body, which the signature check must reject. */
@@ -148,6 +148,6 @@ public abstract class ProviderFixture {
 
     /** The signature headers, by lower-case name, of a webhook with this {@code body} that the provider sends at the time {@code at}. */
     protected Map<String, List<String>> signed(String body, Instant at) {
-        throw new AssertionError("there is a webhook secret: override signed");
+        throw new AssertionError("the fixture has a webhook secret: override signed");
     }
 }

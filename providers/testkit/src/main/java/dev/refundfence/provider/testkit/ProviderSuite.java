@@ -53,8 +53,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * The tests that every provider must pass. Extend it, and supply the provider's messages. The provider's {@link ProviderContract} decides
- * which tests run: each way to look a refund up is tested, and a provider is not asked for what it does not promise.
+ * The tests that every adapter must pass. Extend this class, and supply sample responses and webhooks from the provider. The adapter's
+ * {@link ProviderContract} determines which tests run, so features that the provider does not promise are not tested.
  */
 public abstract class ProviderSuite extends ProviderFixture {
 
@@ -73,27 +73,27 @@ public abstract class ProviderSuite extends ProviderFixture {
     @TestFactory
     public final List<DynamicTest> keeps_its_contract() {
         Map<String, Executable> cases = new LinkedHashMap<>();
-        cases.put("its settings are valid, and missing credentials are one", this::checkSettings);
+        cases.put("valid settings are accepted, and missing credentials are reported", this::checkSettings);
         cases.put(
                 "a request is rendered the same each time, without secrets", this::checkRequestIsStableWithoutSecrets);
-        cases.put("a success can be proven", this::checkSuccessIsProvable);
-        cases.put("it implements what its contract promises", this::checkPromisedMethodsAreOverridden);
+        cases.put("the adapter can prove that a refund succeeded", this::checkSuccessIsProvable);
+        cases.put("the adapter implements what its contract promises", this::checkPromisedMethodsAreOverridden);
         if (!type().contract().fields().types().isEmpty()) {
             cases.put("each declared provider field changes the request", this::checkProviderFields);
         }
         if (type().contract().fields().metadataLimits() != null) {
-            cases.put("metadata is sent only with its setting, and resent without it", this::checkMetadata);
+            cases.put("metadata is sent only if enabled, and can be resent after it is disabled", this::checkMetadata);
         }
         addSendTests(cases);
         addResponseTests(cases, "a send", ProviderGateway::send, this::response);
         type().contract().lookup().ways().forEach(way -> addLookupTests(cases, way));
         if (type().contract().canReadRefundsOfPayment()) {
-            cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
+            cases.put("an unreadable payment is reported as not read", this::checkUnreadablePayment);
         }
         if (implementsFindPayment()) {
-            cases.put("a payment is found by its id, with the amount that a read shows", this::checkFoundPayment);
+            cases.put("findPayment and readPayment return the same amount", this::checkFoundPayment);
             cases.put(
-                    "an unreadable response neither finds a payment nor denies it",
+                    "an unreadable response does not count as payment found or not found",
                     this::checkFindPaymentWithUnreadableResponse);
             cases.put("a malformed payment id is rejected without a request", this::checkFindPaymentWithMalformedId);
         }
@@ -178,7 +178,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         assertThat(response(RefundCase.DONE) != null
                         || !contract.lookup().ways().isEmpty()
                         || contract.capabilities().webhookIsProof())
-                .as("by a response, a lookup or a webhook that is proof")
+                .as("a response, a lookup or a trusted webhook must be able to report success")
                 .isTrue();
     }
 
@@ -204,18 +204,18 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void addSendTests(Map<String, Executable> cases) {
         if (takesKey()) {
             cases.put(
-                    "a send has our key",
+                    "a send includes the idempotency key",
                     () -> assertThat(send(rejectionResponse()).requests().getFirst())
                             .contains(sendRequest().providerKey().value()));
         }
         cases.put(
-                "a final rejection is declined",
+                "a final decline is reported as Declined",
                 () -> assertThat(send(rejectionResponse()).outcome())
                         .isInstanceOfSatisfying(
                                 Declined.class,
                                 declined -> assertThat(declined.reviewReason() == null)
                                         .isEqualTo(hasFinalRejections())));
-        cases.put("a provider that is not there got nothing", () -> {
+        cases.put("a refused connection is reported as NotSent", () -> {
             ProviderGateway gateway = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT);
             assertThat(gateway.send(renderedRequest(gateway, null)).outcome())
                     .isEqualTo(new NotSent("connect_refused"));
@@ -236,7 +236,10 @@ public abstract class ProviderSuite extends ProviderFixture {
             }
         });
         addAuthOrRateLimitTest(
-                cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
+                cases,
+                429,
+                "the wait from Retry-After is returned",
+                new NotSent("rate_limited", Duration.ofSeconds(12)));
         for (int status : List.of(401, 403)) {
             addAuthOrRateLimitTest(
                     cases, status, "the credentials are rejected", new NotSent(StopReason.CREDENTIALS_REJECTED));
@@ -247,7 +250,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         String body = rejectionBody(status);
         if (body != null) {
             cases.put(
-                    "after its own " + status + " nothing was sent, and " + meaning,
+                    "the provider's own " + status + " is reported as NotSent, and " + meaning,
                     () -> assertThat(send(answering(status, body, "Retry-After: 12"))
                                     .outcome())
                             .isEqualTo(expected));
@@ -260,10 +263,10 @@ public abstract class ProviderSuite extends ProviderFixture {
                 way == LookupWay.PROVIDER_ID ? renderedRequest(gateway, sendAndGetRefundId()) : send, way);
         addResponseTests(cases, name, lookUp, reported -> found(way, reported));
         if (way == LookupWay.PROVIDER_ID) {
-            cases.put("any refund is found by its id, and by no other", this::checkFindRefundById);
+            cases.put("find returns only the refund with the given ID", this::checkFindRefundById);
         } else {
             cases.put(
-                    name + " that finds nothing says so",
+                    name + " that finds nothing is reported as NotFound",
                     () -> assertThat(exchange(lookUp, notFound(way), LONG_TIMEOUT)
                                     .outcome())
                             .isInstanceOf(NotFound.class));
@@ -301,14 +304,14 @@ public abstract class ProviderSuite extends ProviderFixture {
                 });
             }
         }
-        cases.put(name + " with an unreadable response is unknown, and not repeated", () -> {
+        cases.put(name + " with an unreadable response is reported as Unknown, and is not retried", () -> {
             for (Reaction unreadable : unreadableResponses()) {
                 Exchange exchange = exchange(call, unreadable, LONG_TIMEOUT);
                 assertThat(exchange.outcome()).isInstanceOf(Unknown.class);
                 assertThat(exchange.requests()).hasSize(1);
             }
         });
-        cases.put(name + " with a late response is unknown", () -> {
+        cases.put(name + " that times out is reported as Unknown", () -> {
             for (String part : List.of("", "HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{")) {
                 assertThat(exchange(call, hangingAfter(part), SHORT_TIMEOUT).outcome())
                         .isEqualTo(new Unknown("read_timeout"));
@@ -381,7 +384,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 }
             });
         }
-        cases.put("a webhook that is changed, unsigned or signed for another time is forged", () -> {
+        cases.put("a modified, unsigned or expired webhook is rejected as forged", () -> {
             String body = event(RefundCase.DONE);
             Map<String, List<String>> now = signed(body, Instant.now());
             assertThat(List.of(readWebhook(now, tampered(body)), readWebhook(Map.of(), body)))

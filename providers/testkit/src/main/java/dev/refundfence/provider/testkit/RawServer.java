@@ -185,7 +185,7 @@ public final class RawServer implements AutoCloseable {
             thread.join();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("stopped while the server ended", stopped);
+            throw new IllegalStateException("interrupted while the server was stopping", stopped);
         }
     }
 }

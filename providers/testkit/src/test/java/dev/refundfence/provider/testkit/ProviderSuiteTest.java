@@ -44,17 +44,17 @@ class ProviderSuiteTest {
             .with(new Capabilities(true, true, Map.of()));
 
     @TestFactory
-    List<DynamicTest> a_provider_that_answers_only_by_webhook() {
+    List<DynamicTest> webhook_only_provider_passes() {
         return new Toy(WEBHOOKS_ONLY, true).keeps_its_contract();
     }
 
     @TestFactory
-    List<DynamicTest> a_provider_without_keys_ids_or_lookups() {
+    List<DynamicTest> provider_without_keys_ids_or_lookups_passes() {
         return new Toy(ProviderContract.NO_GUARANTEES, true).keeps_its_contract();
     }
 
     @Test
-    void an_adapter_that_does_not_read_the_amount_fails() {
+    void adapter_that_ignores_amount_fails() {
         assertThat(new Toy(ProviderContract.NO_GUARANTEES, false).keeps_its_contract())
                 .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
                 .map(DynamicTest::getDisplayName)
@@ -62,12 +62,12 @@ class ProviderSuiteTest {
     }
 
     @Test
-    void an_adapter_that_promises_to_read_the_payment_and_does_not_fails() {
+    void adapter_without_promised_payment_read_fails() {
         assertThat(new Toy(ProviderContract.NO_GUARANTEES.with(new Capabilities(false, true, Map.of(), true)), true)
                         .keeps_its_contract())
                 .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
                 .map(DynamicTest::getDisplayName)
-                .contains("it implements what its contract promises");
+                .contains("the adapter implements what its contract promises");
     }
 
     /** A provider, its adapter and its fixture. A refund is one line: status, payment, cents, currency, key and customer. */

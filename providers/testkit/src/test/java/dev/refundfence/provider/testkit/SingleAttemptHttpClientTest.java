@@ -58,7 +58,7 @@ class SingleAttemptHttpClientTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST"})
-    void a_server_that_accepts_and_closes_gets_one_request_on_a_fresh_connection(String method) throws Exception {
+    void does_not_retry_when_fresh_connection_closes(String method) throws Exception {
         RawServer server = new RawServer(closingWithoutResponse());
         HttpResult answer = call(client(LONG, LONG), server.address(), method);
         server.close();
@@ -69,7 +69,7 @@ class SingleAttemptHttpClientTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST"})
-    void a_server_that_accepts_and_closes_gets_one_request_on_a_reused_connection(String method) throws Exception {
+    void does_not_retry_when_reused_connection_closes(String method) throws Exception {
         RawServer server = new RawServer(answering(200, "first"), closingWithoutResponse());
         SingleAttemptHttpClient wire = client(LONG, LONG);
         call(wire, server.address(), method);
@@ -81,7 +81,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void the_jdk_client_alone_would_ask_twice() throws Exception {
+    void plain_jdk_client_would_retry() throws Exception {
         RawServer server = new RawServer(closingWithoutResponse());
         HttpRequest request = HttpRequest.newBuilder(server.address()).GET().build();
         try (HttpClient client = HttpClient.newHttpClient()) {
@@ -95,7 +95,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void a_reused_connection_is_really_reused() throws Exception {
+    void reuses_connection() throws Exception {
         RawServer server = new RawServer(answering(200, "again"));
         SingleAttemptHttpClient wire = client(LONG, LONG);
         call(wire, server.address(), "POST");
@@ -107,7 +107,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void a_redirect_is_an_answer_and_is_not_followed() throws Exception {
+    void returns_redirect_without_following_it() throws Exception {
         RawServer server = new RawServer(answering(307, "", "Location: /elsewhere"));
         HttpResult answer = call(client(LONG, LONG), server.address(), "POST");
         server.close();
@@ -119,7 +119,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void a_rejected_connection_never_departed() throws Exception {
+    void refused_connection_means_not_sent() throws Exception {
         URI nobody;
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = URI.create("http://127.0.0.1:" + taken.getLocalPort());
@@ -129,7 +129,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void a_connection_that_does_not_come_never_departed() throws Exception {
+    void connect_timeout_means_not_sent() throws Exception {
         // A listener with a full backlog: the next connection waits for ever.
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<Socket> queue = new ArrayList<>();
@@ -158,14 +158,14 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void an_unknown_host_never_departed() {
+    void unknown_host_means_not_sent() {
         assertThat(read(URI.create("http://no-such-host.invalid"))).isInstanceOf(NeverSent.class);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "HTTP/1.1 200 OK\r\n", "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nonly the beginning"})
-    void the_whole_exchange_is_bounded_by_the_read_timeout(String beginning) throws Exception {
+    void read_timeout_bounds_whole_exchange(String beginning) throws Exception {
         try (RawServer server = new RawServer(hangingAfter(beginning))) {
             assertThat(read(server.address())).isEqualTo(new NoResponse("read_timeout"));
             assertThat(server.requests()).hasSize(1);
@@ -175,7 +175,7 @@ class SingleAttemptHttpClientTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", "HTTP/1.1 20", "what is this\r\n\r\n"})
-    void half_an_answer_is_no_answer(String half) throws Exception {
+    void partial_response_counts_as_no_response(String half) throws Exception {
         try (RawServer server = new RawServer(closingAfter(half))) {
             assertThat(call(client(LONG, LONG), server.address(), "POST")).isEqualTo(new NoResponse("connection_lost"));
             assertThat(server.requests()).hasSize(1);
@@ -183,7 +183,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void a_body_larger_than_any_honest_one_is_not_read() throws Exception {
+    void oversized_body_is_not_read() throws Exception {
         String large = "x".repeat(SingleAttemptHttpClient.MAX_BODY_BYTES + 1);
         try (RawServer server = new RawServer(answering(200, large))) {
             assertThat(call(client(LONG, LONG), server.address(), "GET")).isEqualTo(new NoResponse("body_too_large"));
@@ -191,7 +191,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void a_body_without_end_is_not_read() throws Exception {
+    void endless_body_is_not_read() throws Exception {
         RawServer.Reaction endless = (out, closing) -> {
             out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
             while (true) {
@@ -215,7 +215,7 @@ class SingleAttemptHttpClientTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "soon", "-5", "1.5", "99999999999999999999", "Wed, 21 Oct 2026 07:28:00 GMT"})
-    void a_wait_that_is_no_number_of_seconds_is_no_wait(String header) throws Exception {
+    void ignores_non_numeric_retry_after(String header) throws Exception {
         try (RawServer server = new RawServer(answering(429, "", "Retry-After: " + header))) {
             assertThat(call(client(LONG, LONG), server.address(), "POST"))
                     .isInstanceOfSatisfying(
@@ -225,7 +225,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void an_interrupted_call_ends_at_once_and_stays_interrupted() throws Exception {
+    void interrupt_ends_call_and_keeps_interrupt_flag() throws Exception {
         try (RawServer server = new RawServer(hangingAfter(""))) {
             Thread.currentThread().interrupt();
             HttpResult answer = call(client(LONG, LONG), server.address(), "POST");

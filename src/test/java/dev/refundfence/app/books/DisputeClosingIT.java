@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 /** What a provider says about money counts, whatever the shop has declared. Payments are of 100.00. */
 @EndToEndTest
 @Tag("slow")
-class ProvidersWordCountsIT {
+class DisputeClosingIT {
 
     @Test
-    void a_shop_that_ends_its_own_check_does_not_end_adyens_chargeback() throws InterruptedException {
+    void shop_cannot_close_chargeback_reported_by_adyen() throws InterruptedException {
         Purchase purchase = chargedBack();
         purchase.markDisputed(true);
         purchase.markDisputed(false);
@@ -34,12 +34,12 @@ class ProvidersWordCountsIT {
     }
 
     @Test
-    void two_operators_close_a_dispute_whose_last_event_never_came() throws InterruptedException {
+    void two_operators_close_dispute_missing_its_final_webhook() throws InterruptedException {
         Purchase purchase = chargedBack();
         purchase.fake().dispute(purchase.id(), "CHARGEBACK_REVERSED");
         assertThat(providersPage()).doesNotContain(purchase.id());
         purchase.rows().age(Duration.ofDays(90));
-        assertThat(providersPage()).contains("no report of it has come for 60 days", purchase.id());
+        assertThat(providersPage()).contains("open dispute with no update for 60 days", purchase.id());
 
         Response proposal = proposeToCloseDispute(purchase);
         assertThat(proposal.status())

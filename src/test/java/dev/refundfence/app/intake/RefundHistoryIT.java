@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Payments that have earlier refunds, grow, were registered wrongly or were never registered, over HTTP. The fake providers judge. */
 @EndToEndTest
 @Tag("slow")
-class PaymentsWithAPastIT {
+class RefundHistoryIT {
     private static final String CALLER = "past";
     private static final IntakeClient CLIENT = client(CALLER);
 
@@ -125,7 +125,7 @@ class PaymentsWithAPastIT {
     }
 
     @AfterEach
-    void our_books_never_contradict_themselves() {
+    void records_stay_consistent() {
         assertThat(SHOP.differences()).isEmpty();
     }
 
@@ -133,7 +133,7 @@ class PaymentsWithAPastIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe", "paypal", "mollie"})
-    void a_request_under_the_old_systems_key_is_answered_and_not_paid_again(String provider) {
+    void key_from_previous_system_is_not_paid_again(String provider) {
         Order order = Order.captured(provider, 10_000);
         String refundId = order.refundedDaysAgo(3, 3_000);
         assertThat(order.register(10_000, earlier(3_000, refundId, order.key("old")))
@@ -162,7 +162,7 @@ class PaymentsWithAPastIT {
     }
 
     @Test
-    void a_payment_in_one_call_brings_its_history() {
+    void inline_payment_registration_includes_refund_history() {
         Order order = Order.captured("adyen", 10_000);
         String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
 
@@ -172,8 +172,7 @@ class PaymentsWithAPastIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void a_late_refund_of_the_old_system_stops_the_same_request_even_if_it_is_loaded_afterwards(String provider)
-            throws InterruptedException {
+    void late_refund_by_previous_system_blocks_duplicate(String provider) throws InterruptedException {
         Order order = Order.captured(provider, 10_000);
         order.register(10_000);
         String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
@@ -190,7 +189,7 @@ class PaymentsWithAPastIT {
     }
 
     @Test
-    void a_refund_that_both_systems_have_paid_is_a_case() throws InterruptedException {
+    void refund_paid_by_both_systems_opens_case() throws InterruptedException {
         Order order = Order.captured("adyen", 10_000);
         order.register(10_000);
         String refundId = order.refundedDaysAgo(0, 3_000);
@@ -206,7 +205,7 @@ class PaymentsWithAPastIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, true", "stripe, false", "adyen, true"})
-    void a_second_capture_is_refunded(String provider, boolean isRegisteredAgain) throws InterruptedException {
+    void second_capture_can_be_refunded(String provider, boolean isRegisteredAgain) throws InterruptedException {
         Order order = Order.captured(provider, 4_000);
         order.fake().captureFirstPart(order.id, 4_000, 10_000, "EUR");
         assertThat(order.register(4_000).status()).isEqualTo(201);
@@ -229,8 +228,7 @@ class PaymentsWithAPastIT {
     // One call, and other forms of an id
 
     @Test
-    void a_payment_that_nobody_registered_is_refunded_by_its_charge_and_stays_one_payment()
-            throws InterruptedException {
+    void refund_by_charge_id_registers_payment_only_once() throws InterruptedException {
         Order order = Order.captured("stripe", 5_000);
 
         Response byCharge = requestWith(CLIENT, order.key("charge"), onlyId(FakeStripe.chargeOf(order.id)));
@@ -242,7 +240,7 @@ class PaymentsWithAPastIT {
     }
 
     @Test
-    void no_caller_reaches_anothers_payment_by_its_charge() {
+    void caller_cannot_refund_another_callers_charge() {
         Order order = Order.captured("stripe", 5_000);
         order.register(5_000);
 
@@ -256,7 +254,7 @@ class PaymentsWithAPastIT {
     // Corrections
 
     @Test
-    void a_wrong_currency_and_id_are_corrected_until_a_refund_is_sent() throws InterruptedException {
+    void currency_and_id_are_correctable_until_first_send() throws InterruptedException {
         Order order = Order.captured("stripe", 10_000);
         Order other = Order.captured("stripe", 10_000);
         CLIENT.put("/v1/payments/" + order.name(), other.body(100).replace("EUR", "USD"));
@@ -274,7 +272,7 @@ class PaymentsWithAPastIT {
     // Bad histories
 
     @Test
-    void a_history_above_the_capture_is_rejected_whole() {
+    void rejects_refund_history_above_captured_amount() {
         Order order = Order.captured("adyen", 10_000);
 
         Response response =
@@ -284,7 +282,7 @@ class PaymentsWithAPastIT {
     }
 
     @Test
-    void a_history_that_contradicts_the_provider_is_rejected_whole() {
+    void rejects_refund_history_that_contradicts_provider() {
         Order order = Order.captured("stripe", 10_000);
         String refundId = order.refundedDaysAgo(9, 3_000);
         String truth = earlier(3_000, refundId, order.key("a"));
@@ -298,7 +296,7 @@ class PaymentsWithAPastIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void a_history_that_repeats_another_payments_refund_is_rejected_whole(String provider) {
+    void rejects_history_containing_another_payments_refund(String provider) {
         Order other = Order.captured(provider, 10_000);
         String othersRefund = other.refundedDaysAgo(9, 3_000);
         other.register(10_000, earlier(3_000, othersRefund, other.key("a")));
@@ -314,7 +312,7 @@ class PaymentsWithAPastIT {
     }
 
     @Test
-    void a_shorter_history_frees_no_money() {
+    void shortening_refund_history_does_not_increase_balance() {
         Order order = Order.captured("adyen", 10_000);
         order.register(10_000, "{\"amount_minor\":3000}", "{\"amount_minor\":2000}");
 

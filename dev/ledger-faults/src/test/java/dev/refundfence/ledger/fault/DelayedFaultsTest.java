@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("service")
 @Timeout(120)
 @Tag("slow")
-class LongWorkTest {
+class DelayedFaultsTest {
 
     private final TestLedger ledger = DevLedger.RUNNING;
 
@@ -29,7 +29,7 @@ class LongWorkTest {
     }
 
     @Test
-    void pending_refund_is_accepted_with_202_and_stays_so_until_it_is_ended() {
+    void pending_refund_returns_202_until_finished() {
         client.plan("{'do':'pend','for_key':'refund-1'}");
         Response first = client.refund("refund-1");
         assertThat(first.status()).isEqualTo(202);
@@ -43,7 +43,7 @@ class LongWorkTest {
     }
 
     @Test
-    void pending_refund_ends_by_itself_after_its_time() {
+    void pending_refund_finishes_automatically_after_delay() {
         String key = client.caller().caller();
         client.plan("{'do':'pend','for_key':'refund-1','ms':1},{'do':'pend','for_key':'" + key
                 + "','ms':1,'end':'failed'}");
@@ -63,7 +63,7 @@ class LongWorkTest {
     }
 
     @Test
-    void bounce_takes_the_money_back_after_it_was_told_as_booked_and_both_ways_are_counted() {
+    void bounce_reverses_successful_refund() {
         client.plan("{'do':'return','for_key':'" + client.caller().caller() + "','ms':1}");
         String key = client.caller().caller();
         assertThat(client.refund(key).text("status")).isEqualTo("OK");
@@ -73,7 +73,7 @@ class LongWorkTest {
     }
 
     @Test
-    void forgotten_key_is_executed_again_and_both_movements_are_counted() {
+    void forgotten_key_executes_again() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         assertThat(client.refund(key).body().path("replayed").asBoolean()).isFalse();
@@ -85,7 +85,7 @@ class LongWorkTest {
     }
 
     @Test
-    void forgotten_refund_stands_in_the_list_under_a_name_that_nobody_asked_for() {
+    void forgotten_refund_is_listed_under_placeholder_key() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
@@ -98,7 +98,7 @@ class LongWorkTest {
     }
 
     @Test
-    void pending_refund_is_forgotten_when_it_has_ended_and_not_before() {
+    void pending_refund_is_forgotten_only_after_finishing() {
         client.plan("{'do':'pend','for_key':'refund-1','times':1},{'do':'forget_key','for_key':'refund-1','times':1}");
         client.refund("refund-1");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("PENDING");
@@ -110,7 +110,7 @@ class LongWorkTest {
     }
 
     @Test
-    void forgotten_key_that_comes_many_times_at_once_is_executed_once_more_and_no_oftener() {
+    void concurrent_retries_of_forgotten_key_execute_once_more() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
@@ -122,7 +122,7 @@ class LongWorkTest {
     }
 
     @Test
-    void key_that_will_be_forgotten_later_is_remembered_until_then() {
+    void key_is_remembered_until_its_expiry() {
         client.plan("{'do':'forget_key','for_key':'refund-1','ms':3600000}");
         client.refund("refund-1");
         assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
@@ -130,7 +130,7 @@ class LongWorkTest {
     }
 
     @Test
-    void movements_of_a_key_are_not_those_of_a_forgotten_one_that_begins_like_it() {
+    void movements_distinguish_keys_with_same_prefix() {
         String key = client.caller().caller();
         String far = key + "x".repeat(100);
         client.plan("{'do':'forget_key','for_ref_tx':'pay-1'}");
@@ -146,7 +146,7 @@ class LongWorkTest {
     }
 
     @Test
-    void change_that_is_not_possible_changes_nothing_and_says_how_the_refund_stands() {
+    void invalid_transition_reports_current_refund_state() {
         client.refund("refund-1");
         Response again = client.changeStatus("refund-1", "failed");
         assertThat(again.body().path("applied").asBoolean()).isFalse();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What Stripe's report, which has no column for our key, sets off on a running stack. */
 @EndToEndTest
 @Tag("slow")
-class ClosingTheDayIT {
+class DailyReconciliationIT {
 
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final String CALLER = "review-shop";
@@ -41,7 +41,7 @@ class ClosingTheDayIT {
     Path folder;
 
     @Test
-    void line_closes_a_refund_whose_response_was_lost_and_nothing_is_sent_again() throws IOException {
+    void settlement_line_completes_refund_whose_response_was_lost() throws IOException {
         capture("unheard");
         STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.RESPONSE_IS_LOST);
         STRIPE.emptyNextRefundLists("pi_unheard", 1);
@@ -62,12 +62,12 @@ class ClosingTheDayIT {
         assertThat(STRIPE.paidOrPendingAmounts("pi_unheard")).containsExactly(1500L);
         assertThat(refunds("settlement", "stripe", report))
                 .containsPattern("15.00 EUR \\(1\\)")
-                .endsWith("Nothing is open.\nexit 0");
+                .endsWith("No open differences.\nexit 0");
         assertThat(SHOP.differences()).isEmpty();
     }
 
     @Test
-    void line_that_agrees_causes_no_lookup_and_a_return_is_confirmed_and_booked() throws IOException {
+    void matching_line_needs_no_lookup_and_return_is_recorded() throws IOException {
         capture("agreed");
         SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
         SHOP.awaitState("agreed", "succeeded");
@@ -87,7 +87,7 @@ class ClosingTheDayIT {
     }
 
     @Test
-    void refund_made_in_the_dashboard_is_booked_and_then_no_difference() throws IOException {
+    void dashboard_refund_is_recorded_and_then_reconciles() throws IOException {
         capture("inreport");
         STRIPE.refundInDashboard("pi_inreport", 700);
         Path report = report("inreport", "refund", "-7.00");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@code docs/reference/ledger.md}, one by one. */
 @Tag("service")
-class BookRulesTest {
+class LedgerEntriesTest {
 
     private final TestLedger ledger = TestLedger.shared();
 
@@ -34,7 +34,7 @@ class BookRulesTest {
     }
 
     @Test
-    void rejected_debit_is_replayed_whatever_the_balance_is_by_then() {
+    void rejected_debit_is_replayed_despite_new_balance() {
         Shop shop = shop(500);
         shop.book(shop.debit("pay-1", 500));
         EntryResult rejected = shop.book(shop.debit("pay-2", 100));
@@ -45,7 +45,7 @@ class BookRulesTest {
     }
 
     @Test
-    void same_key_with_any_other_field_is_rejected_and_books_nothing() {
+    void rejects_same_key_with_different_fields() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 1000);
         shop.book(shop.debit("pay-1", 300));
@@ -71,7 +71,7 @@ class BookRulesTest {
     }
 
     @Test
-    void same_key_of_another_caller_is_another_entry() {
+    void keys_are_scoped_to_caller() {
         Shop one = shop(1000);
         Shop two = shop(1000);
         assertThat(one.book(one.debit("pay-1", 100)).replayed()).isFalse();
@@ -81,7 +81,7 @@ class BookRulesTest {
     }
 
     @Test
-    void keys_that_differ_in_case_are_two_keys() {
+    void keys_are_case_sensitive() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 100));
         assertThat(shop.book(shop.debit("PAY-1", 100)).replayed()).isFalse();
@@ -90,7 +90,7 @@ class BookRulesTest {
 
     /** The ledger cannot know that such keys mean one operation; docs/reference/ledger.md warns of this. */
     @Test
-    void key_with_a_session_in_it_charges_twice() {
+    void per_session_keys_charge_twice() {
         Shop shop = shop(1000);
         shop.book(shop.debit("order-1:session-a", 100));
         shop.book(shop.debit("order-1:session-b", 100));
@@ -98,7 +98,7 @@ class BookRulesTest {
     }
 
     @Test
-    void refunds_of_a_debit_add_up_to_at_most_the_debit() {
+    void refunds_never_exceed_debit() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
         assertThat(shop.status(shop.refund("refund-1", "pay-1", 300))).isEqualTo(Status.OK);
@@ -111,7 +111,7 @@ class BookRulesTest {
     }
 
     @Test
-    void refund_says_what_it_moved_itself_and_of_which_debit() {
+    void refund_reports_own_amount_and_debit() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
         shop.book(shop.refund("refund-1", "pay-1", 300));
@@ -139,7 +139,7 @@ class BookRulesTest {
     }
 
     @Test
-    void refund_before_its_debit_cancels_it_whatever_the_debit_says() {
+    void refund_arriving_before_debit_cancels_debit() {
         Shop shop = shop(1000);
         shop.open("other", "USD", 1000);
         EntryResult refund = shop.book(shop.refund("refund-1", "pay-1", 300));
@@ -170,7 +170,7 @@ class BookRulesTest {
     }
 
     @Test
-    void refund_that_does_not_fit_its_debit_is_rejected_and_leaves_its_key_free() {
+    void mismatched_refund_is_rejected_without_using_key() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 0);
         shop.book(shop.debit("pay-1", 300));
@@ -187,7 +187,7 @@ class BookRulesTest {
     }
 
     @Test
-    void request_about_a_wallet_that_does_not_fit_stores_neither_entry_nor_tombstone() {
+    void request_with_mismatched_wallet_stores_nothing() {
         Shop shop = shop(1000);
         Movement nowhere = new Movement("nowhere", 100, "TWD");
         Movement dollars = new Movement(Shop.WALLET, 100, "USD");
@@ -202,7 +202,7 @@ class BookRulesTest {
     }
 
     @Test
-    void lookup_returns_the_stored_result_with_the_current_refunded_amount() {
+    void lookup_returns_current_refunded_amount() {
         Shop shop = shop(1000);
         EntryResult debit = shop.book(shop.debit("pay-1", 500));
         EntryResult refund = shop.book(shop.refund("refund-1", "pay-1", 200));
@@ -212,7 +212,7 @@ class BookRulesTest {
     }
 
     @Test
-    void refunds_of_a_debit_are_listed_by_key_page_by_page_rejected_ones_included() {
+    void paginated_refund_list_includes_rejected_refunds() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
         List.of("b", "a", "c").forEach(key -> shop.book(shop.refund(key, "pay-1", 400)));
@@ -223,7 +223,7 @@ class BookRulesTest {
     }
 
     @Test
-    void batch_that_runs_twice_moves_nothing_the_second_time() {
+    void repeated_batch_moves_no_money() {
         Shop shop = shop(100_000);
         List<EntryRequest> batch = IntStream.range(0, 40)
                 .mapToObj(i ->
@@ -240,7 +240,7 @@ class BookRulesTest {
     }
 
     @Test
-    void wallet_is_opened_once_and_a_different_opening_is_rejected() {
+    void rejects_reopening_wallet_with_different_values() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
         assertThat(open(shop, "TWD", 1000))

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 /** A shop that follows docs/how-to/change-over.md pays nothing twice, loses nothing and needs no operator. The fake providers judge. */
 @EndToEndTest
 @Tag("slow")
-class ChangeOverIT {
+class ShopMigrationIT {
     private static final MovingShop.Result FLAWLESS = new MovingShop.Result(0, 0, 0);
 
     /** The rate limit that {@link FakeProvider#environment} sets. */
@@ -41,12 +41,12 @@ class ChangeOverIT {
     private Path folder;
 
     @AfterEach
-    void our_books_never_contradict_themselves() {
+    void records_stay_consistent() {
         assertThat(RECORDS.differences()).isEmpty();
     }
 
     @Test
-    void the_pages_own_file_loads_and_its_repeated_request_pays_nothing() throws Exception {
+    void guides_example_import_prevents_duplicate_refund() throws Exception {
         FakeProvider adyen = Purchase.fake("adyen");
         Instant longAgo = Instant.now().minus(Duration.ofDays(200));
         adyen.capture("V4HZ4RBFJGXXGN82", 10_000, "EUR");
@@ -70,12 +70,12 @@ class ChangeOverIT {
         assertThat(adyen.paidOrPendingAmounts("V4HZ4RBFJGXXGN82")).containsExactly(3_000L);
 
         assertThat(guide.load(List.of(file.get(1).replace("1500", "1600")))).containsExactly("1 422");
-        assertThat(folder.resolve("answers/order-1002.json")).content().contains("history_invalid");
+        assertThat(folder.resolve("responses/order-1002.json")).content().contains("history_invalid");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void a_shop_moves_in_goes_back_and_comes_again(String provider) throws Exception {
+    void shop_migrates_rolls_back_and_migrates_again(String provider) throws Exception {
         try (var shop = new MovingShop(provider, 60, RECORDS, folder)) {
             shop.connectWebhooksAndLoad();
             shop.switchOver();
@@ -93,7 +93,7 @@ class ChangeOverIT {
     @Test
     @Tag("long")
     @Tag("shop")
-    void large_shop_moves_in_at_two_providers() throws Exception {
+    void large_shop_migrates_with_two_providers() throws Exception {
         int payments = Integer.getInteger("shop.payments", 2_000);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             Future<MovingShop.Result> stripe = threads.submit(() -> moveIn("stripe", payments));

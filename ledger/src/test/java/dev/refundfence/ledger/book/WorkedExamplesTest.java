@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * The textbook cases of idempotent money movement, over HTTP: a wallet that opens with 1000, and debits of 100.
  */
 @Tag("service")
-class ArticleNumbersTest {
+class WorkedExamplesTest {
 
     private final TestLedger ledger = TestLedger.shared();
     private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
@@ -32,7 +32,7 @@ class ArticleNumbersTest {
     }
 
     @Test
-    void balance_is_900_after_the_same_debit_was_sent_twice() {
+    void repeated_debit_is_charged_once() {
         assertThat(replayed(caller.debit("pay-1", 100))).isFalse();
         assertThat(replayed(caller.debit("pay-1", 100))).isTrue();
         assertThat(balance()).isEqualTo(900);
@@ -40,7 +40,7 @@ class ArticleNumbersTest {
 
     /** The ledger cannot know that different keys mean the same operation. */
     @Test
-    void balance_is_700_after_the_same_debit_came_again_under_two_keys_with_a_session_in_them() {
+    void retries_with_per_session_keys_charge_again() {
         caller.debit("pay-1", 100);
         assertThat(replayed(caller.debit("pay-1:session-a", 100))).isFalse();
         assertThat(replayed(caller.debit("pay-1:session-b", 100))).isFalse();
@@ -48,7 +48,7 @@ class ArticleNumbersTest {
     }
 
     @Test
-    void balance_is_1000_after_a_late_debit_found_its_tombstone() {
+    void debit_arriving_after_its_refund_charges_nothing() {
         assertThat(caller.refund("refund-1", "pay-1", 100).text("status")).isEqualTo("OK");
         assertThat(caller.debit("pay-1", 100).text("status")).isEqualTo("CANCELLED");
         assertThat(caller.debit("pay-1", 100).text("status")).isEqualTo("CANCELLED");
@@ -56,7 +56,7 @@ class ArticleNumbersTest {
     }
 
     @Test
-    void balance_is_1000_after_a_refund_came_again_and_again_under_another_key() {
+    void repeated_refunds_under_new_keys_never_exceed_debit() {
         caller.debit("pay-1", 100);
         assertThat(replayed(caller.refund("refund-1", "pay-1", 100))).isFalse();
         assertThat(replayed(caller.refund("refund-1", "pay-1", 100))).isTrue();
@@ -65,7 +65,7 @@ class ArticleNumbersTest {
     }
 
     @Test
-    void second_of_two_sessions_waits_for_the_first_one_s_commit_and_the_balance_is_900() throws Exception {
+    void concurrent_duplicate_debit_waits_and_charges_once() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
             sessions.hold("SELECT * FROM wallets WHERE caller = '" + caller.caller() + "' FOR UPDATE");
             CompletableFuture<Response> first = inBackground(() -> caller.debit("pay-1", 100));
@@ -80,7 +80,7 @@ class ArticleNumbersTest {
     }
 
     @Test
-    void settled_debit_is_not_refunded_and_a_refunded_one_is_not_settled() {
+    void settlement_and_refund_exclude_each_other() {
         caller.debit("pay-1", 100);
         caller.debit("pay-2", 100);
         assertThat(caller.settle("settle-1", "pay-1").text("status")).isEqualTo("OK");
@@ -92,7 +92,7 @@ class ArticleNumbersTest {
     }
 
     @Test
-    void pending_refund_is_202_until_it_ends_and_then_200() {
+    void pending_refund_returns_202_then_200() {
         caller.debit("pay-1", 100);
         EntryKey refund = new EntryKey(caller.caller(), "refund-1");
         ledger.book()
@@ -109,7 +109,7 @@ class ArticleNumbersTest {
     }
 
     @Test
-    void key_that_another_request_holds_too_long_is_in_progress_and_can_be_retried() throws Exception {
+    void locked_key_returns_retryable_in_progress_error() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
             sessions.holdKey(caller.caller(), "pay-1");
             Response response = caller.debit("pay-1", 100);

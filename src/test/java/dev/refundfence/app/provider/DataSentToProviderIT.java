@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The shop's reason and order number, and its rule for a seller's share, reach the provider as {@link SharedStack}'s settings say. */
 @EndToEndTest
 @Tag("slow")
-class WhatTheProviderSeesIT {
+class DataSentToProviderIT {
 
     private static final String CALLER = "others";
 
@@ -56,8 +56,8 @@ class WhatTheProviderSeesIT {
             mollie | "order_number":"A-1001"       | "description":"A-1001: Return"
             adyen  | "reference":"A-1001/          | "merchantRefundReason":"RETURN"
             """)
-    void reason_and_order_number_arrive_and_a_refund_whose_response_is_lost_is_still_found(
-            String provider, String orderNumber, String reason) throws InterruptedException {
+    void provider_receives_reason_and_order_number(String provider, String orderNumber, String reason)
+            throws InterruptedException {
         fake = provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
         String payment = fake.paymentId(5_001);
         fake.capture(payment, 10_000, "EUR");
@@ -79,7 +79,7 @@ class WhatTheProviderSeesIT {
     }
 
     @Test
-    void an_operators_reason_is_for_the_approver_and_stays_here() {
+    void operators_reason_is_not_sent_to_provider() {
         var scene = new PaymentScene(shop, CALLER, "internal", new Money(10_000, "EUR"));
         fake.capture(scene.atStripe(), 10_000, "EUR");
         observe(scene.atStripe());
@@ -93,7 +93,7 @@ class WhatTheProviderSeesIT {
     }
 
     @Test
-    void a_destination_charge_is_refunded_out_of_the_sellers_transfer() {
+    void destination_charge_refund_reverses_sellers_transfer() {
         SharedStack.STRIPE.captureDestinationCharge("pi_seller", 10_000, "EUR", 500);
         register("stripe", "pi_seller");
 

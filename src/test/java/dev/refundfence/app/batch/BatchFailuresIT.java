@@ -31,14 +31,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EndToEndTest
 @Tag("long")
 @Tag("batches")
-class BatchOnABadDayIT {
+class BatchFailuresIT {
 
     @AutoClose
     private final Shop shop = Shop.at(SharedStack.STACK, Purchase.CALLER);
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void all_pays_everything_after_a_file_with_a_tenth_was_cancelled(String provider) {
+    void full_refund_works_after_cancelling_partial_refund_batch(String provider) {
         List<Purchase> purchases =
                 Stream.generate(() -> Purchase.at(provider)).limit(3).toList();
         ShopBatch wrong = upload(purchases, "tenth", "100", "10");
@@ -64,7 +64,7 @@ class BatchOnABadDayIT {
     }
 
     @Test
-    void all_includes_a_second_capture_that_nobody_has_registered() {
+    void full_refund_includes_unregistered_second_capture() {
         Purchase purchase = Purchase.unregisteredAt("stripe");
         purchase.fake().captureFirstPart(purchase.id(), 4_000, 10_000, "EUR");
         register(purchase, 4_000);
@@ -76,7 +76,7 @@ class BatchOnABadDayIT {
     }
 
     @Test
-    void a_corrected_file_pays_everybody_after_one_with_wrong_captures() {
+    void corrected_file_refunds_everyone_after_wrong_captured_amounts() {
         List<Purchase> purchases = captureUnregistered("stripe", 14);
         List<Purchase> registeredByShop = purchases.subList(0, 3);
         registeredByShop.forEach(purchase -> register(purchase, 10_000));
@@ -98,7 +98,7 @@ class BatchOnABadDayIT {
     }
 
     @Test
-    void ten_rejections_by_webhook_pause_a_batch_at_adyen_and_the_other_keys_stay_unused() {
+    void ten_adyen_declines_pause_batch() {
         List<Purchase> purchases = captureUnregistered("adyen", 14);
         List<Purchase> firstTen = purchases.subList(0, 10);
         List<Purchase> others = purchases.subList(10, 14);
@@ -108,11 +108,11 @@ class BatchOnABadDayIT {
         firstTen.forEach(purchase -> purchase.await("its send", () -> wasReceived(purchase)));
         firstTen.forEach(purchase -> purchase.awaitPause("line"));
 
-        firstTen.forEach(BatchOnABadDayIT::deliverNewestEvent);
+        firstTen.forEach(BatchFailuresIT::deliverNewestEvent);
 
         assertThat(batch.await(now -> now.text("state").equals("paused")).text("pause"))
                 .isEqualTo("many_failures");
-        assertThat(others).noneMatch(BatchOnABadDayIT::wasReceived);
+        assertThat(others).noneMatch(BatchFailuresIT::wasReceived);
         batch.cancel();
         run(upload(others, "line", "100", "30"), others);
         assertPaid(others, 3_000L);
@@ -121,7 +121,7 @@ class BatchOnABadDayIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void cancel_during_an_outage_pays_only_the_unanswered_sends(String provider) {
+    void cancel_during_outage_refunds_only_lines_already_sent(String provider) {
         List<Purchase> purchases = captureUnregistered(provider, 14);
         ShopBatch batch = upload(purchases, "line", "100", "30");
 
@@ -175,7 +175,7 @@ class BatchOnABadDayIT {
         batch.await(now -> {
             purchases.stream()
                     .filter(purchase -> purchase.provider().equals("adyen") && wasReceived(purchase))
-                    .forEach(BatchOnABadDayIT::deliverNewestEvent);
+                    .forEach(BatchFailuresIT::deliverNewestEvent);
             return hasEnded(now) || now.text("state").equals("paused") || isOnlyPeopleLeft(now);
         });
     }

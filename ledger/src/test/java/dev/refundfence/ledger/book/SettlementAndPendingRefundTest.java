@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
-class LaterRulesTest {
+class SettlementAndPendingRefundTest {
 
     private final TestLedger ledger = TestLedger.shared();
 
@@ -62,7 +62,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void settled_debit_answers_a_refund_already_settled_and_that_is_replayed() {
+    void refund_of_settled_debit_is_rejected_and_replayed() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
         EntryResult rejected = shop.book(shop.refund("refund-1", "pay-1", 100));
@@ -73,7 +73,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void debit_that_was_refunded_at_all_answers_a_settlement_already_refunded_and_that_is_replayed() {
+    void settlement_of_refunded_debit_is_rejected_and_replayed() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 1));
         EntryResult rejected = shop.book(shop.settlement("settle-1", "pay-1"));
@@ -84,7 +84,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void second_settlement_under_another_key_is_already_settled() {
+    void second_settlement_returns_already_settled() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
         assertThat(shop.status(shop.settlement("settle-2", "pay-1"))).isEqualTo(Status.ALREADY_SETTLED);
@@ -92,7 +92,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void settlement_of_a_debit_that_took_nothing_has_nothing_to_settle() {
+    void unsuccessful_debit_has_nothing_to_settle() {
         Shop shop = shop();
         shop.book(shop.debit("pay-2", 5000));
         shop.book(shop.refund("refund-3", "pay-3", 100));
@@ -104,7 +104,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void settlement_before_its_debit_is_rejected_and_leaves_its_key_and_the_debit_s_free() {
+    void settlement_before_debit_is_rejected_without_using_keys() {
         Shop shop = shop();
         assertThat(shop.rejection(shop.settlement("settle-2", "pay-2"))).isEqualTo(Reason.REF_TX_UNKNOWN);
         assertThat(shop.status(shop.debit("pay-2", 100))).isEqualTo(Status.OK);
@@ -112,7 +112,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void settlement_that_names_no_debit_or_itself_is_rejected() {
+    void settlement_must_reference_debit() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 100));
         assertThat(shop.rejection(shop.settlement("settle-1", "refund-1"))).isEqualTo(Reason.REF_TX_INVALID);
@@ -120,7 +120,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void key_of_a_settlement_means_one_debit_even_if_the_other_has_not_come() {
+    void settlement_key_cannot_be_reused() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
         assertThat(shop.rejection(shop.settlement("settle-1", "pay-2"))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
@@ -154,7 +154,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void pending_refund_that_ends_ok_moves_the_balance_once_and_replays_as_success_from_then_on() {
+    void pending_refund_that_succeeds_moves_balance_once() {
         Shop shop = shopWithPending(200);
         EntryResult ended = made(shop.finish("refund-1", PendingOutcome.OK));
         assertThat(ended.status()).isEqualTo(Status.OK);
@@ -169,7 +169,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void pending_refund_that_fails_moves_nothing_and_releases_its_amount() {
+    void failed_pending_refund_releases_reserved_amount() {
         Shop shop = shopWithPending(500);
         EntryResult ended = made(shop.finish("refund-1", PendingOutcome.FAILED));
         assertThat(ended.status()).isEqualTo(Status.FAILED);
@@ -181,7 +181,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void what_moves_no_money_is_never_pending() {
+    void entry_that_moves_no_money_is_never_pending() {
         Shop shop = shop();
         assertThat(shop.bookPending("refund-1", "pay-1", 501).status()).isEqualTo(Status.EXCEEDS_REFUNDABLE);
         EntryResult tombstone = shop.bookPending("refund-2", "pay-2", 100);
@@ -194,7 +194,7 @@ class LaterRulesTest {
 
     @ParameterizedTest
     @EnumSource(PendingOutcome.class)
-    void refund_that_is_not_pending_is_not_ended(PendingOutcome ending) {
+    void only_pending_refund_can_be_finished(PendingOutcome ending) {
         Shop shop = shop();
         EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 100));
         shop.book(shop.refund("refund-2", "pay-1", 500));
@@ -207,7 +207,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void returned_refund_takes_its_money_back_once_and_the_debit_can_be_refunded_again() {
+    void returned_refund_makes_debit_refundable_again() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 500));
         EntryResult returned = made(shop.returnRefund("refund-1"));
@@ -224,7 +224,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void refund_is_not_returned_from_a_wallet_that_holds_less() {
+    void return_fails_if_wallet_balance_is_too_low() {
         Shop shop = shop();
         EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 500));
         shop.book(shop.debit("pay-2", 501));
@@ -235,7 +235,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void refund_that_moved_nothing_is_not_returned() {
+    void refund_that_moved_nothing_cannot_be_returned() {
         Shop shop = shopWithPending(100);
         shop.book(shop.refund("refund-2", "pay-2", 100));
         assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.WRONG_STATUS);
@@ -247,7 +247,7 @@ class LaterRulesTest {
     /** The locks are the first guard; this tests the second, in the WHERE clause. */
     @ParameterizedTest
     @EnumSource(Transition.class)
-    void transition_based_on_stale_rows_changes_no_row(Transition transition) {
+    void stale_transition_changes_no_row(Transition transition) {
         Shop shop = shopWithPending(200);
         shop.book(shop.refund("refund-2", "pay-1", 200));
         StoredEntry refund = stored(shop, transition.from == Status.PENDING ? "refund-1" : "refund-2");
@@ -262,7 +262,7 @@ class LaterRulesTest {
     }
 
     @Test
-    void refund_that_rests_on_a_debit_seen_before_it_was_settled_changes_no_row() {
+    void stale_refund_cannot_change_settled_debit() {
         Shop shop = shop();
         StoredEntry debit = stored(shop, "pay-1");
         shop.book(shop.settlement("settle-1", "pay-1"));
@@ -282,6 +282,6 @@ class LaterRulesTest {
                     return true;
                 }))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("0 rows changed");
+                .hasMessageStartingWith("0 rows were updated");
     }
 }

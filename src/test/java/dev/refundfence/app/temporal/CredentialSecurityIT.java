@@ -39,7 +39,7 @@ import org.springframework.web.client.RestClient;
 /** Attacks on a running stack with another caller's secret, or an account on the machine. See also {@link SignedWorkflowIT}. */
 @EndToEndTest
 @Tag("slow")
-class TheftIT {
+class CredentialSecurityIT {
 
     @AutoClose
     private final Shop victim = Shop.at(SharedStack.STACK, "victim");
@@ -56,7 +56,7 @@ class TheftIT {
     }
 
     @Test
-    void other_callers_secret_is_rejected() throws Exception {
+    void another_callers_secret_is_rejected() throws Exception {
         victim.captureAtLedger("loot-1", 1500, "TWD");
         RefundClient impostor = clientWithThiefsSecret("victim");
         NewRefund request = new NewRefund("loot-1", "loot-1", new Money(600, "TWD"));
@@ -76,7 +76,7 @@ class TheftIT {
     }
 
     @Test
-    void stolen_secret_gets_no_payment_that_has_an_owner_and_of_others_only_its_limit() {
+    void stolen_secret_cannot_refund_other_callers_payments() {
         victim.capture("loot-2", 1500, "TWD");
         assertThat(thief.register(payment("loot-2")))
                 .asString()
@@ -108,7 +108,7 @@ class TheftIT {
         "x, X-Nothing, 401 bearer_key_invalid",
         "'', X-Forwarded-For, 403 https_required"
     })
-    void a_bearer_key_opens_only_its_own_caller_and_not_over_plain_http(String typo, String header, String answer) {
+    void bearer_key_requires_https_and_matching_caller(String typo, String header, String answer) {
         victim.capture("loot-5", 1500, "TWD");
 
         assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
@@ -137,7 +137,7 @@ class TheftIT {
     }
 
     @Test
-    void forwarded_headers_are_not_believed_unasked_even_on_kubernetes() {
+    void forwarded_headers_are_untrusted_by_default_on_kubernetes() {
         assertThatThrownBy(() -> RestClient.create(SharedStack.STACK.applicationUrl())
                         .get()
                         .uri("/operator/v1/reviews")
@@ -149,7 +149,7 @@ class TheftIT {
     }
 
     @Test
-    void start_names_the_callers_without_a_limit() {
+    void startup_warns_about_callers_without_daily_limit() {
         assertThat(SharedStack.FOLDER.resolve("application.log"))
                 .content()
                 .contains("caller victim has no daily limit")
@@ -157,7 +157,7 @@ class TheftIT {
     }
 
     @Test
-    void api_document_is_not_built_again_for_each_language() throws IOException {
+    void openapi_document_is_not_rebuilt_per_language() throws IOException {
         for (String language : List.of("en-US-aaaaa", "en-US-bbbbb", "fr", "de")) {
             RestClient.create(SharedStack.STACK.applicationUrl())
                     .get()
@@ -172,7 +172,7 @@ class TheftIT {
     }
 
     @Test
-    void files_of_a_stack_are_private_and_hold_no_administrator() throws IOException {
+    void local_stack_files_are_private_without_admin_credentials() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SharedStack.FOLDER)))
                 .isEqualTo("rwx------");
         for (String server : List.of("mysql", "mariadb")) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The effect of operators' commands, ours and Temporal's, on refunds. */
 @EndToEndTest
 @Tag("slow")
-class OperateIT {
+class OperatorControlsIT {
 
     private static Stack stack;
     private static Shop shop;
@@ -78,7 +78,7 @@ class OperateIT {
     }
 
     @Test
-    void refund_whose_run_is_reset_while_it_waits_is_sent_once() throws Exception {
+    void workflow_reset_while_waiting_sends_refund_once() throws Exception {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-waits", 900, "TWD");
         shop.allowSends(false);
@@ -93,7 +93,7 @@ class OperateIT {
     }
 
     @Test
-    void refund_whose_run_is_reset_to_before_its_send_moves_money_once() throws Exception {
+    void workflow_reset_to_before_send_pays_once() throws Exception {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-sent", 1500, "TWD");
         // The call is still open when the new run repeats it, and the key would not prevent a second refund.

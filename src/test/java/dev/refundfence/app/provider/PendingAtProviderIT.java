@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Payments that are still settling, and refunds that the provider rejects, cancels or forgets. Payments are of 100.00. */
 @EndToEndTest
 @Tag("slow")
-class UnfinishedAtProviderIT {
+class PendingAtProviderIT {
 
     private static final String REFUND = "ticket";
 
@@ -30,7 +30,7 @@ class UnfinishedAtProviderIT {
         mollie | pending    | {"type":"payment.paid","entityId":"ID"}
         paypal | PENDING    | {"event_type":"PAYMENT.CAPTURE.COMPLETED","resource":{"id":"ID"}}
         """)
-    void a_refund_waits_for_a_bank_debit_and_is_paid_at_its_webhook(String provider, String status, String event)
+    void refund_waits_until_bank_debit_succeeds(String provider, String status, String event)
             throws InterruptedException {
         Purchase purchase = waitingForDebit(provider, status);
         purchase.rows().postpone(Duration.ofDays(1));
@@ -43,7 +43,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_refund_ends_unpaid_when_the_debit_fails() {
+    void refund_ends_unpaid_when_bank_debit_fails() {
         Purchase purchase = waitingForDebit("stripe", "processing");
 
         purchase.fake().showAsUncollected(purchase.id(), "requires_payment_method");
@@ -59,7 +59,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_file_takes_debits_on_their_way_with_their_expected_amount() {
+    void batch_accepts_pending_debits_at_expected_amount() {
         var file =
                 new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
         for (String amounts : List.of("100.00,all", ",all", "100.00,100.00")) {
@@ -83,7 +83,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_refund_that_adyen_rejects_before_the_capture_is_sent_again_without_a_person() throws InterruptedException {
+    void adyen_refund_declined_before_capture_is_resent_automatically() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         ((FakeAdyen) purchase.fake())
                 .rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
@@ -93,7 +93,7 @@ class UnfinishedAtProviderIT {
         purchase.await(
                 "the rejection",
                 () -> purchase.refund(REFUND).text("pending_reason").contains("not_captured"));
-        assertThat(page(purchase)).withFailMessage(purchase::summary).contains("Waiting for the capture");
+        assertThat(page(purchase)).withFailMessage(purchase::summary).contains("Scheduled, awaiting capture");
 
         purchase.deliver(((FakeAdyen) purchase.fake()).captureEvent(purchase.id()));
 
@@ -104,7 +104,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_refund_waits_after_a_failed_capture_at_adyen_and_its_shop_can_cancel_it() throws InterruptedException {
+    void refund_waits_and_is_cancellable_after_failed_adyen_capture() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         FakeAdyen adyen = (FakeAdyen) purchase.fake();
         adyen.rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
@@ -134,8 +134,7 @@ class UnfinishedAtProviderIT {
 
     @ParameterizedTest
     @CsvSource({"mollie, pending, refunded", "stripe, pending, succeeded", "paypal, PENDING, COMPLETED"})
-    void a_pending_refund_that_has_vanished_goes_to_operators_who_end_it_in_one_decision(
-            String provider, String status, String paidStatus) {
+    void pending_refund_missing_at_provider_needs_review(String provider, String status, String paidStatus) {
         Purchase purchase = pending(Purchase.at(provider), status);
 
         purchase.fake().deleteRefunds(purchase.id());
@@ -143,8 +142,8 @@ class UnfinishedAtProviderIT {
         purchase.awaitDecision(REFUND, Duration.ofDays(10));
         assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("outcome_unknown");
         assertThat(page(purchase))
-                .contains("The provider accepted the refund, and no longer knows it")
-                .doesNotContain("No action", "has not finished it");
+                .contains("The provider accepted the refund, but can no longer find it")
+                .doesNotContain("No action", "has not completed it");
         purchase.rows().age(Duration.ofHours(2));
         Purchase.approve(purchase.propose(REFUND, "confirm_nothing_moved", ""));
         assertThat(purchase.state(REFUND)).isEqualTo("failed");
@@ -157,7 +156,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_rejection_in_unknown_words_has_the_payment_read() {
+    void unrecognized_decline_triggers_payment_lookup() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake()
                 .onceBeforeNextResponse(
@@ -175,7 +174,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_refund_that_is_cancelled_at_stripe_no_longer_waits_for_a_top_up() throws InterruptedException {
+    void refund_cancelled_at_stripe_stops_waiting_for_funds() throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.setRefundReason(purchase.id(), "insufficient_funds");
         pending(purchase, "pending");
@@ -187,7 +186,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void an_unreadable_answer_names_the_field_and_not_its_value() {
+    void unreadable_response_error_shows_field_but_not_value() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake().showAsUncollected(purchase.id(), "Miller");
         purchase.ask(REFUND, 5_000);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Races of two or three sessions, stepped by locks that the test holds. */
 @Tag("service")
 @Tag("slow")
-class BookRacesTest {
+class LedgerConcurrencyTest {
 
     // Fragments of the statements in the server's process list that show where a session waits.
     private static final String INSERTING = "insert into `wallet_tx`";
@@ -49,7 +49,7 @@ class BookRacesTest {
     }
 
     @Test
-    void second_request_with_the_same_key_waits_for_the_first_commit_and_replays_its_result() throws Exception {
+    void concurrent_duplicate_waits_and_replays_first_result() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<BookingResult> first = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -73,7 +73,7 @@ class BookRacesTest {
 
     /** When the holder rolls back, both hold a shared lock and need the exclusive one. InnoDB aborts one, which retries. */
     @Test
-    void of_two_requests_waiting_for_a_released_key_one_executes_and_the_other_replays() throws Exception {
+    void two_waiters_on_same_key_execute_once() throws Exception {
         sessions.holdKey(shop.caller(), "pay-1");
         List<CompletableFuture<BookingResult>> both = Stream.of(1, 2)
                 .map(i -> inBackground(ledger.book(), shop.debit("pay-1", 300)))
@@ -114,7 +114,7 @@ class BookRacesTest {
     }
 
     @Test
-    void two_refunds_at_once_take_no_more_than_the_debit() throws Exception {
+    void concurrent_refunds_never_exceed_debit() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
         List<CompletableFuture<BookingResult>> both = Stream.of("refund-1", "refund-2")
@@ -129,7 +129,7 @@ class BookRacesTest {
     }
 
     @Test
-    void two_debits_at_once_take_no_more_than_the_wallet_holds() throws Exception {
+    void concurrent_debits_never_overdraw_wallet() throws Exception {
         sessions.holdWallet(shop);
         List<CompletableFuture<BookingResult>> both = Stream.of("pay-1", "pay-2")
                 .map(key -> inBackground(ledger.book(), shop.debit(key, 600)))
@@ -144,7 +144,7 @@ class BookRacesTest {
 
     /** The test's session has written more, so InnoDB aborts the book's session. */
     @Test
-    void deadlock_is_tried_again_from_the_start_and_books_once() throws Exception {
+    void deadlock_is_retried_and_recorded_once() throws Exception {
         for (int i = 0; i < 20; i++) {
             sessions.holdKey(shop.caller(), "ballast-" + i);
         }
@@ -159,7 +159,7 @@ class BookRacesTest {
     }
 
     @Test
-    void lock_that_others_hold_too_long_ends_as_busy_with_nothing_booked() throws Exception {
+    void lock_timeout_returns_busy_and_records_nothing() throws Exception {
         sessions.holdWallet(shop);
         assertThatThrownBy(() -> ledger.book().bookOnce(shop.debit("pay-1", 300)))
                 .isInstanceOf(Busy.class)
@@ -171,7 +171,7 @@ class BookRacesTest {
     }
 
     @Test
-    void session_that_is_killed_books_nothing_and_the_same_request_executes_later() throws Exception {
+    void killed_session_records_nothing_and_allows_retry() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.kill(sessions.awaitSessionsIn(LOCKING_WALLET, 1).getFirst());
@@ -184,8 +184,7 @@ class BookRacesTest {
     }
 
     @Test
-    void key_that_another_request_holds_too_long_is_in_progress_and_tried_no_longer_than_one_lock_wait()
-            throws Exception {
+    void locked_key_returns_in_progress_after_one_wait() throws Exception {
         sessions.holdKey(shop.caller(), "pay-1");
         assertThat(ledger.book().bookOnce(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
         sessions.rollBack();
@@ -193,7 +192,7 @@ class BookRacesTest {
     }
 
     @Test
-    void settlement_and_refund_at_once_exclude_each_other() throws Exception {
+    void concurrent_settlement_and_refund_exclude_each_other() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
         CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 500));
@@ -208,7 +207,7 @@ class BookRacesTest {
     }
 
     @Test
-    void replay_waits_while_a_pending_refund_ends_and_returns_the_final_status() throws Exception {
+    void replay_waits_for_finishing_refunds_final_status() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);
@@ -225,7 +224,7 @@ class BookRacesTest {
     }
 
     @Test
-    void two_that_end_one_refund_at_once_end_it_once() throws Exception {
+    void concurrent_completions_finish_refund_once() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdDebit(shop, "refund-1");

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 /** News about a payment of 100.00 ends the reviews of its refunds without an operator. */
 @EndToEndTest
 @Tag("slow")
-class NewsWakesRefundsIT {
+class RefundsInReviewIT {
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
 
     @Test
-    void a_refund_is_sent_when_a_return_has_made_room() throws InterruptedException {
+    void refund_is_sent_after_conflicting_dashboard_refund_fails() throws InterruptedException {
         Purchase purchase = inReviewBesideDashboardRefund();
 
         purchase.fake().failAllRefunds(purchase.id());
@@ -29,7 +29,7 @@ class NewsWakesRefundsIT {
     }
 
     @Test
-    void an_unsent_refund_is_cancelled_in_review() {
+    void unsent_refund_in_review_can_be_cancelled() {
         Purchase purchase = inReviewBesideDashboardRefund();
 
         var answer = purchase.cancel("waits");

@@ -14,15 +14,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ArithmeticTest {
+class BenchmarkStatisticsTest {
     @Test
-    void median_is_the_middle_value_or_the_mean_of_the_two_in_the_middle() {
+    void median_handles_odd_and_even_sample_counts() {
         assertThat(samples(9, 1, 2).median()).isEqualTo(2);
         assertThat(samples(9, 1, 2, 3).median()).isEqualTo(2.5);
     }
 
     @Test
-    void p99_is_the_slowest_sample_until_there_are_a_hundred() {
+    void p99_is_maximum_below_hundred_samples() {
         assertThat(samples(IntStream.rangeClosed(1, 99).asDoubleStream().toArray())
                         .percentile(99))
                 .isEqualTo(99);
@@ -32,7 +32,7 @@ class ArithmeticTest {
     }
 
     @Test
-    void cell_shows_its_range_and_never_a_zero_for_what_was_not_measured() {
+    void cell_shows_range_and_omits_unmeasured_values() {
         assertThat(samples(21, 19.04, 20).format(Metric.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
         assertThat(samples(1000).format(Metric.DUPLICATES_PER_THOUSAND_CALLS)).isEqualTo("1,000");
         assertThat(samples(Double.NaN).format(Metric.DUPLICATES_PER_THOUSAND_CALLS))
@@ -40,7 +40,7 @@ class ArithmeticTest {
     }
 
     @Test
-    void compiler_time_is_user_and_system_time_of_compiler_threads_only() {
+    void compiler_time_counts_only_compiler_threads() {
         String rest = " S 1 7 7 0 -1 4194368 900 0 0 0 120 3 50 60 20 0";
 
         assertThat(Cpu.compilerThreadMillis("8 (C2 CompilerThre)" + rest)).isEqualTo(1230);
@@ -48,13 +48,13 @@ class ArithmeticTest {
     }
 
     @Test
-    void local_activities_are_one_action_for_each_workflow_task() {
+    void local_activities_count_once_per_workflow_task() {
         assertThat(ContenderTemporal.billableActions(List.of(localActivity(4), localActivity(4), localActivity(9))))
                 .isEqualTo(2);
     }
 
     @Test
-    void signal_is_an_action_unless_it_came_with_the_start() {
+    void signal_counts_as_action_unless_sent_with_start() {
         HistoryEvent start =
                 event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED).build();
         HistoryEvent.Builder signal = event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED);
@@ -68,7 +68,7 @@ class ArithmeticTest {
     }
 
     @Test
-    void writing_replaces_only_the_results_and_draws_bars_to_scale(@TempDir Path docs) throws IOException {
+    void report_replaces_only_results_and_scales_bars(@TempDir Path docs) throws IOException {
         Path images = Files.createDirectory(docs.resolve("images"));
         Path page = Files.writeString(
                 Files.createDirectory(docs.resolve("explanation")).resolve("benchmark.md"),

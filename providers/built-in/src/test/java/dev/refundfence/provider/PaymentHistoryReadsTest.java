@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A payment is found by any form of its id, with all its captures and with the refunds that another system has made. */
-class PaymentsWithAPastTest {
+class PaymentHistoryReadsTest {
 
     private static final Money WHOLE = new Money(10_000, "TWD");
     private static final Money PART = new Money(3_000, "TWD");
@@ -59,7 +59,7 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void the_id_alone_finds_a_payment_and_an_unknown_id_is_reported_as_not_found(String name) throws Exception {
+    void finds_payment_by_id_or_reports_not_found(String name) throws Exception {
         start(name);
         fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
@@ -75,7 +75,7 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
-    void a_total_that_includes_a_pending_refund_is_not_sure(String name) throws Exception {
+    void total_with_pending_refund_is_unknown(String name) throws Exception {
         start(name);
         fake.refundInDashboard(payment, PART.minor());
         fake.setStatusOfAllRefunds(payment, "pending");
@@ -85,7 +85,7 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
-    void nor_is_a_total_whose_refund_fails_before_it_is_listed(String name) throws Exception {
+    void total_is_unknown_if_refund_fails_during_read(String name) throws Exception {
         start(name);
         fake.refundInDashboard(payment, PART.minor());
         fake.setStatusOfAllRefunds(payment, "pending");
@@ -96,7 +96,7 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
-    void a_further_capture_raises_the_amount(String name) throws Exception {
+    void additional_capture_raises_amount(String name) throws Exception {
         start(name);
         fake.captureFirstPart(payment, PART.minor(), WHOLE.minor(), WHOLE.currency());
         assertThat(gateway.findPayment(payment).captured()).isEqualTo(PART);
@@ -108,7 +108,7 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void another_systems_refund_is_listed_with_its_date_and_found_by_its_id(String name) throws IOException {
+    void external_refund_is_listed_and_found_by_id(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
@@ -123,7 +123,7 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
-    void the_webhook_of_its_failure_names_another_systems_refund_by_its_id(String name) throws IOException {
+    void failure_webhook_identifies_external_refund(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
         fake.failAllRefunds(payment);
@@ -138,7 +138,7 @@ class PaymentsWithAPastTest {
     }
 
     @Test
-    void a_stripe_charge_stands_for_its_payment_intent_and_is_never_read_under_its_own_id() throws Exception {
+    void stripe_charge_resolves_to_its_payment_intent() throws Exception {
         start("stripe");
         String charge = FakeStripe.chargeOf(payment);
 
@@ -150,7 +150,7 @@ class PaymentsWithAPastTest {
     }
 
     @Test
-    void stripes_refunded_total_is_not_trusted_after_a_dispute_or_a_partial_capture() throws Exception {
+    void distrusts_stripe_total_after_dispute_or_partial_capture() throws Exception {
         start("stripe");
         fake.dispute(payment, "lost");
         ((FakeStripe) fake).capturePartWithRestAsRefund("pi_part", 6_000, 4_000, "eur");
@@ -160,21 +160,21 @@ class PaymentsWithAPastTest {
     }
 
     @Test
-    void a_failed_attempt_and_a_refund_are_no_stripe_payments() throws IOException {
+    void failed_stripe_charge_or_refund_is_not_payment() throws IOException {
         start("stripe");
         String attempt = ((FakeStripe) fake).addFailedCharge(payment);
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway.findPayment(attempt))
-                .withMessageContaining("give the charge that succeeded");
+                .withMessageContaining("use the charge that succeeded");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway.findPayment("pyr_1"))
-                .withMessageContaining("not the id of a refund");
+                .withMessageContaining("not the ID of a refund");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ch_old", "py_old"})
-    void a_stripe_charge_without_a_payment_intent_is_refunded_under_its_own_id(String charge) throws Exception {
+    void stripe_charge_without_intent_is_refunded_directly(String charge) throws Exception {
         start("stripe");
         fake.capture(charge, WHOLE.minor(), WHOLE.currency());
         SendRequest send = account.newSendRequest(charge, PART);
@@ -190,7 +190,7 @@ class PaymentsWithAPastTest {
     }
 
     @Test
-    void a_stripe_charge_without_a_payment_intent_shows_its_transfer_to_a_seller() throws IOException {
+    void stripe_charge_without_intent_shows_seller_transfer() throws IOException {
         start("stripe");
         ((FakeStripe) fake).captureDestinationCharge("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
 
@@ -198,7 +198,7 @@ class PaymentsWithAPastTest {
     }
 
     @Test
-    void a_paypal_order_stands_for_its_capture_unless_it_has_several() throws Exception {
+    void paypal_order_resolves_to_its_only_capture() throws Exception {
         start("paypal");
         var paypal = (FakePayPal) fake;
         String second = paypal.paymentId(2);

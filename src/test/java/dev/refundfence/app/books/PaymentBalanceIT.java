@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @EndToEndTest
 @Tag("slow")
-class MoneyBetweenKeysIT {
+class PaymentBalanceIT {
 
     private static final Stack STACK = SharedStack.STACK;
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
@@ -55,7 +55,7 @@ class MoneyBetweenKeysIT {
     }
 
     @Test
-    void a_proposed_transfer_keeps_the_shop_from_asking_again_for_a_returned_refund() {
+    void proposed_manual_payout_blocks_new_refund_request() {
         PaymentScene payment = captured("transferred", 10_000, "EUR");
         payment.refund(10_000, "succeeded");
         payment.comesBack();
@@ -71,7 +71,7 @@ class MoneyBetweenKeysIT {
     }
 
     @Test
-    void nobody_calls_a_pending_refund_unpaid_and_it_is_booked_when_stripe_completes_it() {
+    void pending_refund_cannot_be_declared_unpaid() {
         PaymentScene payment = captured("slowbank", 10_000, "EUR");
         STRIPE.setInitialStatus(payment.atStripe(), "pending");
         payment.ask("slowbank", 3_000);
@@ -89,7 +89,7 @@ class MoneyBetweenKeysIT {
 
     /** One operator may refund and decide up to 50.00 CHF alone. */
     @Test
-    void one_reviewer_cannot_book_their_own_request_by_a_false_line() throws IOException {
+    void reviewer_cannot_confirm_own_refund_with_fake_settlement_line() throws IOException {
         PaymentScene payment = captured("alone", 10_000, "CHF");
         payment.operatorAsks(6_000);
 
@@ -104,7 +104,7 @@ class MoneyBetweenKeysIT {
 
     /** This shop's daily limit is the payment's amount. */
     @Test
-    void a_request_that_an_operator_withdraws_costs_the_shop_neither_its_key_nor_its_limit() {
+    void cancelled_operator_request_frees_shop_key_and_limit() {
         try (Shop limited = Shop.at(STACK, "limited")) {
             PaymentScene payment =
                     captured(new PaymentScene(limited, "limited", "withdrawn", new Money(10_000, "EUR")));
@@ -124,7 +124,7 @@ class MoneyBetweenKeysIT {
     }
 
     @Test
-    void no_transfer_is_taken_for_a_refund_that_came_back_because_of_a_dispute() {
+    void rejects_manual_payout_for_refund_returned_by_dispute() {
         PaymentScene payment = captured("contested_refund", 8_400, "EUR");
         payment.refund(8_400, "succeeded");
         payment.dispute("created", "needs_response");
@@ -142,7 +142,7 @@ class MoneyBetweenKeysIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"charge_already_refunded", "charge_disputed"})
-    void no_transfer_is_taken_after_stripe_said_that_the_customer_has_the_money(String code) {
+    void rejects_manual_payout_once_stripe_reports_customer_refunded(String code) {
         PaymentScene payment = captured(code, 5_600, "EUR");
         boolean disputed = code.equals("charge_disputed");
         STRIPE.rejectNext(payment.atStripe(), "\"code\":\"" + code + "\"");
@@ -166,7 +166,7 @@ class MoneyBetweenKeysIT {
     }
 
     @Test
-    void the_released_rest_of_a_partial_capture_is_no_refund() {
+    void released_uncaptured_amount_is_not_counted_as_refund() {
         PaymentScene payment = registered(scene("partial", 9_000, "EUR"));
         STRIPE.capturePartWithRestAsRefund(payment.atStripe(), 9_000, 16_000, "eur");
 
@@ -178,7 +178,7 @@ class MoneyBetweenKeysIT {
     }
 
     @Test
-    void a_chargeback_in_the_report_counts_at_once_and_is_open_until_stripe_confirms_it() throws IOException {
+    void settlement_file_chargeback_reserves_balance_until_confirmed() throws IOException {
         // Until the fake knows the payment, its reads answer nothing.
         PaymentScene payment = registered(scene("reported", 4_700, "EUR"));
         Path report = Files.writeString(folder.resolve("report.csv"), """
@@ -193,12 +193,12 @@ class MoneyBetweenKeysIT {
         captureAtStripe(payment);
         payment.awaitRest();
 
-        assertThat(refunds("settlement", "stripe", report)).endsWith("Nothing is open.\nexit 0");
+        assertThat(refunds("settlement", "stripe", report)).endsWith("No open differences.\nexit 0");
         ends(payment, "refund " + meanwhile.brief(), "Stripe moved [], refunded 0, outside 4700, refundable 0");
     }
 
     @Test
-    void a_currency_without_an_approval_limit_is_held() {
+    void refund_in_currency_without_approval_limit_is_held() {
         PaymentScene payment = captured("kronor", 9_000_000, "SEK");
 
         assertThat(payment.ask("kronor", 9_000_000).text("pending_reason")).startsWith("held:");
@@ -208,7 +208,7 @@ class MoneyBetweenKeysIT {
     }
 
     @Test
-    void a_payment_of_an_unknown_account_is_not_registered() {
+    void payment_of_unknown_account_is_not_registered() {
         Response registration = scene("otheraccount", 5_000, "EUR").register("acct_seller17/test");
 
         System.out.println("otheraccount: registration " + registration.brief());
@@ -216,7 +216,7 @@ class MoneyBetweenKeysIT {
     }
 
     @Test
-    void a_refund_that_waits_for_the_customers_bank_details_says_so_and_until_when() {
+    void refund_awaiting_bank_details_shows_reason_and_deadline() {
         PaymentScene payment = captured("konbini", 6_400, "JPY");
         STRIPE.setInitialStatus(payment.atStripe(), "requires_action");
         String waits = "waits for the customer's bank details until 2027-01-15T08:00:00Z";

@@ -37,7 +37,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Cases that shops and operators have reported, reproduced on a running stack. */
 @EndToEndTest
 @Tag("slow")
-class RealCasesIT {
+class RefundEdgeCasesIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
@@ -50,7 +50,7 @@ class RealCasesIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void refund_without_balance_waits_for_two_people_and_is_sent_under_a_new_key_when_stripe_repeats_its_rejection() {
+    void insufficient_balance_resend_needs_approval_and_new_key() {
         STRIPE.rejectNext("pi_poor", NO_MONEY);
         refund("poor", "manual_review");
         assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
@@ -63,7 +63,7 @@ class RealCasesIT {
     }
 
     @Test
-    void thin_event_has_a_booked_refund_looked_up_and_a_snapshot_brings_its_bank_reference() {
+    void stripe_events_trigger_lookup_and_supply_bank_reference() {
         refund("thin", "succeeded");
         tell(STRIPE.latestRefundEventJson("evt_arn", "refund.updated", "pi_thin")
                 .replace(
@@ -87,7 +87,7 @@ class RealCasesIT {
     }
 
     @Test
-    void money_that_moved_in_another_currency_is_shown_and_booked_as_it_moved() {
+    void converted_refund_is_recorded_in_currency_actually_paid() {
         STRIPE.showRefundsInCurrency("pi_rupees", "inr");
         refund("rupees", "manual_review");
         OPERATORS.awaitRest(SHOP, CALLER, "rupees");
@@ -109,7 +109,7 @@ class RealCasesIT {
     }
 
     @Test
-    void cancelled_run_never_reports_a_paid_refund_as_cancelled() throws Exception {
+    void cancelled_workflow_never_reports_paid_refund_as_cancelled() throws Exception {
         assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
         STRIPE.setInitialStatus("pi_button", "pending");
         refund("button", "ready");
@@ -135,7 +135,7 @@ class RealCasesIT {
     }
 
     @Test
-    void callers_text_is_stored_and_stands_in_no_history() {
+    void caller_text_stays_out_of_workflow_history() {
         takes("text");
         SHOP.refunds()
                 .request(new NewRefund(
@@ -163,7 +163,7 @@ class RealCasesIT {
     }
 
     @Test
-    void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws Exception {
+    void stale_workflow_does_not_report_another_refunds_result() throws Exception {
         STRIPE.rejectNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
         owner().sql(
@@ -182,7 +182,7 @@ class RealCasesIT {
     }
 
     @Test
-    void signed_read_is_answered_while_its_tables_take_no_writes() throws SQLException {
+    void signed_read_works_while_tables_block_writes() throws SQLException {
         takes("backup");
         try (var backup = Invariants.asOwner(STACK.applicationSchema()).getConnection();
                 var statement = backup.createStatement()) {
@@ -193,7 +193,7 @@ class RealCasesIT {
     }
 
     @Test
-    void application_has_recorded_its_database_in_the_namespace() {
+    void application_records_its_database_in_temporal_namespace() {
         assertThat(SHOP.temporal
                         .newUntypedWorkflowStub(TemporalServer.DATABASE_BINDING_WORKFLOW_ID)
                         .describe()
@@ -208,7 +208,7 @@ class RealCasesIT {
     }
 
     @Test
-    void payment_holds_its_refund_after_stripe_told_of_its_dispute() {
+    void stripe_dispute_webhook_holds_refund() {
         takes("charged_back");
         tell(
                 "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 /** A person is asked only what the application cannot find out, once, and for the true reason. Payments are of 100.00. */
 @EndToEndTest
 @Tag("slow")
-class NoNeedlessDecisionIT {
+class UnnecessaryReviewIT {
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final Duration OVER_A_DAY = Duration.ofHours(25);
 
@@ -55,7 +55,7 @@ class NoNeedlessDecisionIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void a_takeover_before_the_send_leaves_no_doubt_about_that_send(String provider) throws InterruptedException {
+    void takeover_before_send_leaves_refund_known_as_unsent(String provider) throws InterruptedException {
         Purchase undisturbed = Purchase.at(provider);
         refundInDashboard(undisturbed);
         undisturbed.ask("unsent", 3_000);
@@ -114,7 +114,7 @@ class NoNeedlessDecisionIT {
 
     /** Adyen has paid the first refund, and operators see that in its dashboard. A week later the shop asks for another amount. */
     @Test
-    void one_lost_webhook_of_adyen_costs_one_decision() throws InterruptedException {
+    void lost_adyen_webhook_needs_one_operator_decision() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         List<String> decisions = new ArrayList<>();
         purchase.ask("first", 3_000);
@@ -153,7 +153,7 @@ class NoNeedlessDecisionIT {
     }
 
     @Test
-    void nobody_must_ask_for_the_lookup_after_a_lost_request_to_mollie() {
+    void lost_mollie_request_is_looked_up_automatically() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake().injectFaults(purchase.id(), FakeProvider.Fault.REQUEST_IS_LOST);
         purchase.ask("lost", 3_000);
@@ -182,7 +182,7 @@ class NoNeedlessDecisionIT {
     }
 
     @Test
-    void a_refund_that_operators_have_released_is_tried_again_after_one_429() {
+    void operator_released_refund_is_retried_after_429() {
         Purchase purchase = Purchase.at("stripe");
         var rejectionsLeft = new AtomicInteger(Integer.MAX_VALUE);
         STRIPE.beforeRefunding(payment -> {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Neither a dispute, a decline nor a payment's history leaves a customer unpaid in silence. Payments are of 100.00. */
 @EndToEndTest
 @Tag("slow")
-class NoRequestIsForgottenIT {
+class RequestOutcomesIT {
 
     private static final Stack STACK = SharedStack.STACK;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
@@ -31,7 +31,7 @@ class NoRequestIsForgottenIT {
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void a_request_during_a_dispute_ends_as_the_dispute_does(String result, String state, long paid)
+    void refund_requested_during_dispute_follows_dispute_outcome(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         purchase.reportDispute("needs_response");
@@ -46,7 +46,7 @@ class NoRequestIsForgottenIT {
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void a_send_that_stripe_declines_for_an_unknown_dispute_is_held(String result, String state, long paid)
+    void stripe_decline_for_unknown_dispute_holds_refund(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"charge_disputed\"");
@@ -64,8 +64,7 @@ class NoRequestIsForgottenIT {
     }
 
     @Test
-    void a_refund_that_adyen_rejects_for_an_unknown_dispute_is_paid_after_the_win_without_a_person()
-            throws InterruptedException {
+    void declined_adyen_refund_is_retried_after_won_dispute() throws InterruptedException {
         Purchase purchase = heldAfterAdyensRejection();
 
         purchase.reportDispute("CHARGEBACK_REVERSED");
@@ -88,12 +87,12 @@ class NoRequestIsForgottenIT {
         purchase.reportDispute("CHARGEBACK");
 
         awaitHold(purchase);
-        assertThat(DeclineFixture.desk().open(page(purchase)).text()).contains("we take up your refund again");
+        assertThat(DeclineFixture.desk().open(page(purchase)).text()).contains("we resume your refund");
         return purchase;
     }
 
     @Test
-    void an_operators_declined_refund_stays_in_the_inbox_until_it_is_handled() {
+    void declined_operator_refund_stays_in_inbox_until_handled() {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"expired_card\"");
         String key = purchase.key("return");
@@ -121,7 +120,7 @@ class NoRequestIsForgottenIT {
     }
 
     @Test
-    void a_request_that_lists_itself_as_an_earlier_refund_is_rejected() {
+    void rejects_request_listing_itself_as_earlier_refund() {
         Purchase purchase = Purchase.at("adyen");
 
         Response answer = SHOP.post(
@@ -139,7 +138,7 @@ class NoRequestIsForgottenIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void an_earlier_bank_transfer_counts_once_and_stops_nothing(String provider) throws InterruptedException {
+    void earlier_manual_payout_counts_once_and_blocks_nothing(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();
         assertThat(SHOP.put(path, withHistory(purchase, "")).body().toString()).contains("paid_another_way");
