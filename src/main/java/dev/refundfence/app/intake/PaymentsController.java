@@ -74,7 +74,7 @@ class PaymentsController {
      * @param capturedMinor The total amount captured so far. For providers that support it, you can omit this field and {@code currency},
      *     and we fetch both from the provider.
      * @param currency The ISO 4217 currency code, in upper or lower case.
-     * @param earlierRefunds All refunds of this payment that were made external this service, up to 500 (see docs/how-to/change-over.md).
+     * @param earlierRefunds All refunds of this payment that were made outside this service, up to 500 (see docs/how-to/change-over.md).
      */
     @Schema(example = """
             {"provider":"ledger","provider_payment_id":"wallet-7/order-1001","captured_minor":4500,"currency":"TWD"}""")
@@ -283,7 +283,7 @@ class PaymentsController {
      * @param capturedMinor The captured amount.
      * @param reservedMinor The total of the payment's open refunds.
      * @param refundedMinor The total paid by the payment's successful refunds, as last confirmed by the provider.
-     * @param externalMinor The total that the customer received external this service, such as chargebacks and dashboard refunds (see
+     * @param externalMinor The total that the customer received outside this service, such as chargebacks and dashboard refunds (see
      *     docs/explanation/outflows.md).
      * @param excessMinor The amount by which the reserved, refunded and external amounts together exceed the captured amount.
      * @param providerLimitMinor The maximum total that the provider can refund. Present only if it is less than the captured amount, for
@@ -344,7 +344,7 @@ class PaymentsController {
     }
 
     /**
-     * Money that the customer received external this service, such as a chargeback or a refund from the provider's dashboard.
+     * Money that the customer received outside this service, such as a chargeback or a refund from the provider's dashboard.
      *
      * @param kind One of {@code refund}, {@code dispute}, {@code transfer} (a manual payout) or {@code unexplained}.
      * @param reference An identifier, such as the provider's ID for the refund or dispute.

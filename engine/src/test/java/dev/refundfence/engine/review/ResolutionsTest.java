@@ -230,7 +230,7 @@ class ResolutionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "CONFIRM_SUCCEEDED, , confirm_succeeded needs provider_refund_id",
+        "CONFIRM_SUCCEEDED, , confirm_succeeded requires provider_refund_id",
         "SEND_AGAIN, pr-1, send_again does not accept provider_refund_id",
         "RECORD_TRANSFER, , resolution: record_transfer applies only to a payment"
     })

@@ -162,7 +162,7 @@ class RelayRulesTest {
         refunds(1);
         receiver.close();
         round();
-        assertThat(rows.states()).containsExactly("put off 1 no answer: ConnectException");
+        assertThat(rows.states()).containsExactly("put off 1 no response: ConnectException");
     }
 
     @Test

@@ -44,7 +44,7 @@ class RunningRelaysTest {
                 assertThat(receiver.arrivals.getFirst().body()).contains("\"refunded_minor\":200");
                 assertThat(new EventRows(ledger, "other").states()).containsExactly("due 0 -");
                 // An arrival is counted before it is answered.
-                Waits.await().until(() -> log().contains("of shop not delivered"));
+                Waits.await().until(() -> log().contains("for shop was not delivered"));
                 receiver.behaviour = Receiver.status(204);
                 shop.refund("refund-2", "pay-1", 100);
                 receiver.awaitArrivals(1);

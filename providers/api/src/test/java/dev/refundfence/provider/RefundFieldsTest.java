@@ -30,7 +30,7 @@ class RefundFieldsTest {
         assertThat(error(Map.of("items", List.of(item, Map.of("quantity", "1")))))
                 .startsWith("provider_fields.items[1].quantity must be a whole number");
         assertThat(error(Map.of("items", List.of(Map.of("qty", 1)))))
-                .startsWith("provider_fields.items[0].qty is not known")
+                .startsWith("provider_fields.items[0].qty is not supported")
                 .endsWith("the supported fields are quantity");
         assertThat(RefundFields.NONE.firstError(Map.of(), item)).contains("accepts no provider fields");
     }
