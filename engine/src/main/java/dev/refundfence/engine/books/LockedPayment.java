@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * the payment's refunds and outflows ({@link PaymentBooks}). Before the commit, {@link #flush} stores the resulting balance and cases. Not
  * thread-safe.
  *
- * <p>To avoid deadlocks, a transaction waits only for its first lock. For example, a webhook moves a refund from one payment to another,
+ * <p>To avoid deadlocks, a transaction waits for a payment only if that is its first lock. For example, a webhook moves a refund from one payment to another,
  * and the second payment is already locked. Instead of waiting, the transaction restarts and locks both payments in ID order.
  */
 public final class LockedPayment {
@@ -75,7 +75,7 @@ public final class LockedPayment {
         }
     }
 
-    /** Call this before taking a row lock. Returns true for the transaction's first lock, which is the only lock that it may wait for. */
+    /** Call this before taking a row lock. Returns true for the transaction's first lock. It must not wait for a payment after that. */
     public static boolean noteLockAndMayWait(DSLContext sql) {
         TransactionLocks locks = TransactionLocks.of(sql);
         boolean isFirstLock = locks.isFirstLock;

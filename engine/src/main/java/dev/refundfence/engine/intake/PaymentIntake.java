@@ -229,7 +229,7 @@ public final class PaymentIntake {
         }
         if (!isSameExceptAmount(stored, payment)) {
             throw conflict("payment_id is already used by another payment: " + describe(stored)
-                    + ". If that registration is wrong, correct it");
+                    + ". If that registration is wrong, submit a correction");
         }
     }
 

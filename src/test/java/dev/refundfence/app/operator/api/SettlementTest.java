@@ -192,7 +192,7 @@ class SettlementTest {
                         "line 230: currency",
                         "line 231: amount_minor",
                         "line 232: provider_refund_id")
-                .contains("line 233: it has 6 columns", "line 234: ", "exit 2");
+                .contains("line 233: the line has 6 columns", "line 234: ", "exit 2");
         assertThat(stored("unstored")).isZero();
     }
 
