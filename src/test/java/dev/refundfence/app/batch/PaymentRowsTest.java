@@ -30,7 +30,7 @@ class PaymentRowsTest {
             Received Authorised SentForSettle Settled | P1 20.00 EUR
             Received Authorised                       | P1 20.00 EUR
             Authorised SentForSettle Cancelled        | P1 20.00 EUR
-            Received Rejected                          | Record Type: rejected
+            Received Refused                           | Record Type: refused
             Received Authorised Cancelled             | Record Type: cancelled
             Authorised Expired                        | Record Type: expired
             Refunded                                  | Record Type: refunded
@@ -166,7 +166,7 @@ class PaymentRowsTest {
             }
             expected.add(
                     i % 10 == 0
-                            ? "Record Type: rejected"
+                            ? "Record Type: refused"
                             : id + " 20.00 EUR" + (i % 10 == 1 ? ", refunded in file" : ""));
         }
         Collections.shuffle(rows, new Random(1));

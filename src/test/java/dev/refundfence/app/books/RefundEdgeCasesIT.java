@@ -101,7 +101,7 @@ class RefundEdgeCasesIT {
         assertThat(OPERATORS
                         .propose(CALLER, "rupees", "confirm_succeeded", moved)
                         .text("detail"))
-                .contains("15.00 INR moved");
+                .contains("refunded 15.00 INR");
         resolve("rupees", "confirm_succeeded", moved + ",\"moved_currency\":\"INR\"", "book 15.00 INR");
 
         assertThat(caller.get("/v1/refunds/rupees").text("moved_currency")).isEqualTo("INR");

@@ -120,7 +120,7 @@ class BundlesTest {
                         RejectionCode.BALANCE_CHANGED,
                         RejectionCode.EXCEEDS_REFUNDABLE,
                         RejectionCode.OPERATION_KEY_CANCELLED),
-                "rejection.");
+                "rejected_because.");
         assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineWarning.values(), "warning.", "warning_advice.");
         assertHasMessages(LineResult.Outcome.values(), "line_outcome.");

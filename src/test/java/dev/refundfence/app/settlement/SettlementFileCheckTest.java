@@ -151,7 +151,7 @@ class SettlementFileCheckTest {
             PAYPAL | "FF",3              | "FF",4              | counts '4' transactions, but the file has 3
             PAYPAL | "CH"                | "SC"                | the CH row
             PAYPAL | "Invoice ID"        | Transactional Status | (TRR)
-            PLAIN  | re_1                | 8,8E+15             | it has 5 columns
+            PLAIN  | re_1                | 8,8E+15             | the line has 5 columns
             PLAIN  | 2500                | 25.00               | line 2: amount_minor must be a whole number
             PLAIN  | succeeded           | lost                | line 2: status must be
             PLAIN  | provider_refund_id  | id                  | the file's header matches no known format

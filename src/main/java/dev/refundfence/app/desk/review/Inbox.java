@@ -217,7 +217,7 @@ class Inbox {
                 "rejected " + group.caller() + " " + group.code(),
                 group.count(),
                 "check",
-                message("inbox.rejected", group.count(), message("rejection." + group.code())),
+                message("inbox.rejected", group.count(), message("rejected_because." + group.code())),
                 group.isFull() ? detail + " · " + message("inbox.rejected_more") : detail,
                 RejectedRequestsController.link(group.caller(), group.code()),
                 null,

@@ -154,7 +154,7 @@ class DeskBatchIT {
             assertThat(ann.open(pathOf(bob)).text()).contains("This upload is no longer available");
             assertThat(bob.text()).contains("The file has 13 lines", "Failed 1 line Paid 12 lines", "<b>Gala</b>");
             bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion name", "Winter gala");
-            assertThat(bob.press("Check and show the preview").text()).contains("or a thousands separator");
+            assertThat(bob.press("Check and show the preview").text()).contains("without a thousands separator");
             bob.choose("whole refundable balance").press("Check and show the preview");
 
             String page = pathOf(bob);
