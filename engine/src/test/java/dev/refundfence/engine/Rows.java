@@ -15,7 +15,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.rules.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;

@@ -11,7 +11,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.rules.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowKind;

@@ -1,35 +1,22 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Truncate;
-import dev.refundfence.engine.books.LockedOutflow;
-import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.evidence.EvidenceFold;
-import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
-import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.OutflowState;
-import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.ProviderOutcome.Ambiguous;
-import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CallReport.Verdict;
@@ -44,16 +31,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write that ends a claim. It locks the refund if the claim's {@link Fence} is still current, evaluates all stored provider reports,
- * and applies the decision.
+ * The write that ends a claim. It locks the refund if the claim's {@link Fence} is still current, gets its outcome from
+ * {@link OutcomeReader}, and writes what {@link RefundPolicy} decides. {@link RefundPayouts} records the money in the same transaction.
  *
  * <p>The write reads everything it needs from the database, so any worker can run it. It is idempotent, so it can be repeated after a
  * {@link CommitUnknownException}. Thread-safe.
@@ -90,7 +74,7 @@ public final class FencedWrites {
         WriteResult writeResult;
         try {
             writeResult = transactions.run(sql -> write(sql, fence, expected, policy));
-        } catch (DuplicateKeyException | OutflowOfAnotherRefundException taken) {
+        } catch (DuplicateKeyException | RefundPayouts.OutflowOfAnotherRefundException taken) {
             if (taken instanceof DuplicateKeyException key && !key.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
@@ -101,11 +85,6 @@ public final class FencedWrites {
         }
         transactions.report(new MetricEvent.ResultWriteRequested(writeResult));
         return writeResult;
-    }
-
-    /** Thrown to roll the transaction back when the provider's refund that would complete this refund already belongs to another one. */
-    private static final class OutflowOfAnotherRefundException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
     }
 
     private TransactionResult<WriteResult> write(DSLContext sql, Fence fence, Verdict expected, Policy policy) {
@@ -160,71 +139,12 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        ProviderOutcome outcome = combinedOutcome(refund, contract);
-        // If operators have confirmed the payout, that replaces a lookup that got no response. It does not override a
-        // lookup that shows the refund as pending or failed.
-        String confirmed = outcome instanceof Unknown ? refund.payoutConfirmedByOperators() : null;
-        if (confirmed != null) {
-            outcome = new ProviderOutcome.Succeeded(confirmed);
-        }
+        ProviderOutcome outcome = OutcomeReader.outcomeToDecideOn(refund, contract);
         Decision decision = RefundPolicy.decide(history.facts(), outcome, contract, history.now());
         return history.hasHintSinceCallBegan()
                 ? RefundPolicy.withLookupForNewHint(
                         decision, Duration.between(history.now(), earliestLookupAt(refund, contract)))
                 : decision;
-    }
-
-    /** Combines the provider's reports into one outcome. An unconfirmed report is ignored once a lookup has shown that nothing was paid. */
-    private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
-        RefundHistory history = refund.history();
-        List<Observation> observations = history.observationsOfCurrentKey();
-        List<String> hintedIds = observations.stream()
-                .filter(observation -> !observation.isProof())
-                .flatMap(hint -> Stream.ofNullable(hint.providerRefundId()))
-                .toList();
-        if (!hintedIds.isEmpty()) {
-            // Search by refund ID and not by payment, because correcting a payment's ID detaches its outflows.
-            Set<String> refuted = refund.sql
-                    .select(OUTFLOWS.REFERENCE)
-                    .from(OUTFLOWS)
-                    .where(Outflows.ofAccount(
-                            refund.row.getProvider(), refund.row.getProviderAccount(), OutflowKind.REFUND))
-                    .and(OUTFLOWS.REFERENCE.in(hintedIds))
-                    .and(OUTFLOWS.STATE.eq(OutflowState.REVERSED))
-                    .fetchSet(OUTFLOWS.REFERENCE);
-            observations = observations.stream()
-                    .filter(observation -> observation.isProof() || !refuted.contains(observation.providerRefundId()))
-                    .toList();
-        }
-        ProviderOutcome current = history.outcomeOfNewestClaim();
-        if (history.facts().isLookupOfSurelyUnpaidRefund() && countsAsNotFound(current, observations)) {
-            current = new ProviderOutcome.NotFound("our records");
-        }
-        // Each hint triggers one lookup when it arrives. It need not trigger another every time an unsent refund has to
-        // wait.
-        if (history.facts().sendsThatMayHaveArrived().isEmpty()
-                && current instanceof ProviderOutcome.NotSent stop
-                && SendRules.consequence(stop.reason()).effect().isTemporary()) {
-            observations = observations.stream().filter(Observation::isProof).toList();
-        }
-        return EvidenceFold.fold(observations, current, contract.isFailureFinal());
-    }
-
-    /**
-     * Whether an inconclusive lookup counts as "not found", for a refund that none of our sends can have paid.
-     *
-     * <p>For example, the lookup sees a dashboard refund of the same amount, and cannot tell whether it is ours. Our records show that it
-     * is not, and the send rules will deal with that money before the next send.
-     *
-     * <p>The exception is a lookup that got no response while a report shows a refund with our idempotency key. That lookup is repeated.
-     * Such a report also outranks "not found" in {@link EvidenceFold}, until the report is refuted.
-     */
-    private static boolean countsAsNotFound(ProviderOutcome lookUp, List<Observation> observations) {
-        return lookUp instanceof Ambiguous
-                || (lookUp instanceof Unknown
-                        && observations.stream()
-                                .allMatch(seen ->
-                                        seen.providerRefundId() == null || seen.outcome() instanceof Ambiguous));
     }
 
     /**
@@ -256,7 +176,7 @@ public final class FencedWrites {
     private boolean apply(ClaimedRefund claimed, Decision decision, ProviderContract contract) {
         LockedRefund refund = claimed.refund;
         RefundJobsRecord row = refund.row;
-        recordExtraSuccessesAndFailure(refund, decision, contract);
+        RefundPayouts.recordExtraSuccessesAndFailure(refund, decision, contract);
 
         return switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(claimed, providerRefundId, contract);
@@ -299,7 +219,8 @@ public final class FencedWrites {
     private static void updateWait(LockedRefund refund, ProviderContract contract) {
         if (refund.row.getNextAction() == NextAction.SEND
                 && !refund.history().mayCurrentKeyHavePaid()
-                && OutcomeColumns.reviewReason(combinedOutcome(refund, contract)) == ReviewReason.NOT_CAPTURED) {
+                && OutcomeColumns.reviewReason(OutcomeReader.combinedOutcome(refund, contract))
+                        == ReviewReason.NOT_CAPTURED) {
             Waits.set(refund.row, new WaitsFor.Stopped(StopReason.NOT_CAPTURED), refund.row.getFirstSentAt());
         } else if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
             Waits.setFromLatestStop(refund);
@@ -323,86 +244,17 @@ public final class FencedWrites {
         RefundJobsRecord row = refund.row;
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
-        Origin origin = origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal());
-        boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
-        if (!mayBeReplayed
-                && !refund.hasOutflows()
-                && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
-            return claimed.endClaim(TransitionCause.COMPLETED, worker, providerRefundId);
-        }
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, OutflowKind.REFUND, providerRefundId);
-        var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
-        // The provider has also reported this refund as pending, and that report may be newer than the success, so a
-        // lookup follows.
-        boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
-        // If only the operators' confirmation completed the refund, the success must not be stored as proof from the
-        // provider.
-        boolean isUnproven =
-                outflow.outflow().status().overruled() && combinedOutcome(refund, contract) instanceof Unknown;
-        if (!isUnproven
-                && !outflow.applyReport(
-                        paid,
-                        successMayBeOutdated ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin,
-                        row)) {
-            throw new OutflowOfAnotherRefundException();
-        }
-        if (mayBeReplayed) {
-            outflow.requestLookup(origin);
-        }
-        outflow.recordAsPayoutOf(row, refund.now());
-        outflow.save();
-
+        boolean isConfirmed = RefundPayouts.recordPayout(refund, providerRefundId, contract);
         if (!claimed.endClaim(TransitionCause.COMPLETED, worker, providerRefundId)) {
             return false;
         }
 
         // The provider may have proven that this refund failed before its success reached us. In that case, the refund
         // moves straight on to RETURNED.
-        if (!outflow.outflow().isConfirmed()) {
+        if (!isConfirmed) {
             EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
         }
         return true;
-    }
-
-    /**
-     * Records the outflows that {@link #complete} does not record: any other success among the provider's responses, and a failure that
-     * finishes the refund. This is needed because {@link CallResults} records no outflow for a success that arrives during its claim.
-     */
-    private static void recordExtraSuccessesAndFailure(
-            LockedRefund refund, Decision decision, ProviderContract contract) {
-        for (Observation response : refund.history().observations()) {
-            if (response.attempt() != null
-                    && response.outcome() instanceof ProviderOutcome.Succeeded(String id)
-                    && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim has already been applied, and the provider may since have proven that
-                // the refund failed. Treat failures as final here, so that applying the old success again does not
-                // overturn that failure.
-                boolean earlier = response.attempt() < refund.row.getAttempt();
-                applyToOutflow(
-                        refund,
-                        response.outcome(),
-                        origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
-            }
-        }
-        // If the provider may retry failed refunds, an earlier report of a failure becomes final only now that no send
-        // can still arrive. Any other failure took full effect when it was stored. Applying such a failure again would
-        // let a stalled worker overwrite newer proof that the refund was paid after all.
-        if (decision instanceof Decision.Fail
-                && !contract.isFailureFinal()
-                && !(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Failed)
-                && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
-            applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
-        }
-    }
-
-    private static void applyToOutflow(LockedRefund refund, ProviderOutcome outcome, Origin origin) {
-        ReportedRefund reported = Objects.requireNonNull(ReportedRefund.of(outcome, Jobs.amount(refund.row)));
-        EvidenceApplier.applyReport(refund.sql, refund, reported, origin, outcome);
-    }
-
-    private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {
-        boolean send = refund.history().claims().getLast().call().kind() == NextAction.SEND;
-        return refund.payment.origin(send ? ReportSource.SEND : ReportSource.LOOKUP, grade, failureIsFinal);
     }
 
     static String toStoredFailureCode(String code) {

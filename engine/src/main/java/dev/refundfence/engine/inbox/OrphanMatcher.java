@@ -13,7 +13,7 @@ import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.rules.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;

@@ -2,8 +2,8 @@ package dev.refundfence.engine.contracts;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
+import dev.refundfence.engine.fence.rules.Observation;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.RefundFacts.Call;
 import dev.refundfence.engine.types.OutcomeKind;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.fence.evidence.EvidenceFold;
-import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Reschedule;
+import dev.refundfence.engine.fence.rules.EvidenceFold;
+import dev.refundfence.engine.fence.rules.Observation;
 import dev.refundfence.engine.fence.rules.RefundFacts.Call;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
 import dev.refundfence.provider.ProviderContract;

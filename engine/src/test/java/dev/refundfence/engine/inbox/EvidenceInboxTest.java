@@ -10,7 +10,7 @@ import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.rules.Observation;
 import dev.refundfence.engine.inbox.EvidenceInbox.InboxResult;
 import dev.refundfence.engine.schema.tables.records.ProviderObservationsRecord;
 import dev.refundfence.engine.types.Lane;

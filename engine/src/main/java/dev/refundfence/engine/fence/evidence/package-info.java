@@ -1,4 +1,4 @@
-/** Stores what providers have reported about a refund (its observations), and combines them into one outcome. */
+/** Stores what providers have reported about a refund (its observations). */
 @NullMarked
 package dev.refundfence.engine.fence.evidence;
 

@@ -68,7 +68,7 @@ public final class RefundPolicy {
      * Decides the refund's next step. Never throws.
      *
      * @param facts the refund's calls so far, including the current one
-     * @param outcome everything that the provider has reported about the refund, combined into one outcome
+     * @param outcome everything that the provider has reported about the refund, combined by {@link OutcomeRules}
      * @param now the database's time
      */
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {

@@ -1,4 +1,4 @@
-package dev.refundfence.engine.fence.evidence;
+package dev.refundfence.engine.fence.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

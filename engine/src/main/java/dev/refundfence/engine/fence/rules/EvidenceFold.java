@@ -1,4 +1,4 @@
-package dev.refundfence.engine.fence.evidence;
+package dev.refundfence.engine.fence.rules;
 
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
