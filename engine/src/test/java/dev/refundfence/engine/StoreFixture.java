@@ -29,6 +29,7 @@ import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.SingleOperatorLimits;
+import dev.refundfence.engine.intake.WorkflowStart;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.review.OperatorPermissions;
@@ -189,7 +190,7 @@ public final class StoreFixture implements AutoCloseable {
             Function<String, ProviderContract> contracts,
             DailyLimits limits,
             Map<String, Long> approvalAbove) {
-        return new RefundIntake(transactions, contracts, limits, approvalAbove, ALONE, null, request -> {});
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, ALONE, new WorkflowStart.Queued());
     }
 
     /** Permissions with fixed roles. Operator names are matched ignoring case. */

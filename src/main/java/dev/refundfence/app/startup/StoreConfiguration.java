@@ -39,6 +39,7 @@ import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.SingleOperatorLimits;
+import dev.refundfence.engine.intake.WorkflowStart;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
@@ -175,8 +176,7 @@ public class StoreConfiguration {
                 limits,
                 properties.approval().above(),
                 singleOperatorLimits(properties),
-                admissions,
-                dispatcher::startWorkflowAtOnce);
+                new WorkflowStart.AtOnce(admissions, dispatcher::startWorkflowAtOnce));
     }
 
     @Bean

@@ -199,7 +199,7 @@ class ArchitectureTest {
     void core_does_not_depend_on_batches() throws IOException {
         Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
         List<String> storeOrShowTheLabel =
-                List.of("RefundIntake.java", "PaymentTables.java", "Jobs.java", "OutboxWriter.java");
+                List.of("RefundWriter.java", "PaymentTables.java", "Jobs.java", "OutboxWriter.java");
         for (String feature : FEATURES.subList(FEATURES.indexOf("db"), FEATURES.indexOf("batch"))) {
             try (Stream<Path> files = Files.walk(engine.resolve(feature))) {
                 assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {

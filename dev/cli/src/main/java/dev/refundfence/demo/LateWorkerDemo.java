@@ -18,6 +18,7 @@ import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.SingleOperatorLimits;
+import dev.refundfence.engine.intake.WorkflowStart;
 import dev.refundfence.engine.types.BeginCallResult;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
@@ -89,8 +90,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 noLimits,
                 Map.of(),
                 SingleOperatorLimits.NONE,
-                null,
-                request -> {});
+                new WorkflowStart.Queued());
         intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimResult claim = claims.claim(key, UUID.randomUUID(), null);

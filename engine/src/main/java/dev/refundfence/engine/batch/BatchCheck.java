@@ -28,6 +28,7 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegistrationResult;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.intake.RejectionMessages;
+import dev.refundfence.engine.intake.Replays;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -454,7 +455,7 @@ final class BatchCheck {
                 key, row.getPaymentId(), amount, line.extras(), null, line.amountMinor() == null, null);
         if (stored == null) {
             checkNewRefund(line, request, payment, verdict);
-        } else if (RefundIntake.isRepeatOf(stored, request)) {
+        } else if (Replays.isRepeatOf(stored, request)) {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
             verdict.setAmountMinor(line.amountMinor());

@@ -402,7 +402,7 @@ final class EarlierRefundImporter {
                 ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
         OperationKeys.tryToTake(payment.sql, request.key());
-        RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
+        RefundJobsRecord row = RefundWriter.newRow(request, payment, history.contract());
         row.setState(RefundState.SUCCEEDED);
         row.setLane(Lane.NO_CALL);
         row.setProviderRefundId(outflow.row().getReference());

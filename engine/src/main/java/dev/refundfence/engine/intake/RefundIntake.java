@@ -1,9 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-
-import dev.refundfence.core.Money;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
@@ -13,53 +9,44 @@ import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.RemainingBalance;
-import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.Admissions;
-import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.SentFields;
-import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.intake.rules.AcceptanceRules;
+import dev.refundfence.engine.intake.rules.AcceptanceRules.Balance;
+import dev.refundfence.engine.intake.rules.AcceptanceRules.BalanceCheck;
+import dev.refundfence.engine.intake.rules.AcceptanceRules.Decision;
+import dev.refundfence.engine.intake.rules.AcceptanceRules.ProvisionalDeductions;
+import dev.refundfence.engine.intake.rules.ApprovalRules;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.HoldReason;
-import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.Accepted;
-import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
 import dev.refundfence.refund.IntakeResult.Conflict;
 import dev.refundfence.refund.IntakeResult.Rejected;
-import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Accepts refund requests. One transaction stores the refund and reserves its amount. A retried request returns the stored refund. */
+/**
+ * Accepts refund requests. One transaction stores the refund and reserves its amount. A retried request returns the stored refund.
+ *
+ * <p>Every entry point reads the facts, lets {@link AcceptanceRules} decide, and leaves the writes to {@link RefundWriter}.
+ */
 public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
@@ -67,19 +54,12 @@ public final class RefundIntake {
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
     private final DailyLimits limits;
-    private final Map<String, Long> approvalAbove;
-    private final SingleOperatorLimits singleOperatorLimits;
-    private final @Nullable Admissions admissions;
-    // Null inside the refund's own workflow.
-    private final @Nullable Consumer<ValidRefundRequest> startWorkflow;
+    private final RefundWriter writer;
 
     /**
      * @param contracts looks up a provider's contract by name, and returns null if the provider is not configured
-     * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is empty
-     *     there is no limit; otherwise the limit of an unlisted currency is zero
+     * @param approvalAbove see {@link ApprovalRules}
      * @param singleOperatorLimits how much operators may refund without an approval
-     * @param admissions lets a new refund skip the dispatcher's queue if nothing waits there; null to queue every refund
-     * @param startWorkflow starts the workflow of a refund that has skipped the queue, after the commit; must not block
      */
     public RefundIntake(
             Transactions transactions,
@@ -87,26 +67,28 @@ public final class RefundIntake {
             DailyLimits limits,
             Map<String, Long> approvalAbove,
             SingleOperatorLimits singleOperatorLimits,
-            @Nullable Admissions admissions,
-            @Nullable Consumer<ValidRefundRequest> startWorkflow) {
-        this.approvalAbove = Map.copyOf(approvalAbove);
-        this.singleOperatorLimits = singleOperatorLimits;
+            WorkflowStart workflowStart) {
+        this(
+                transactions,
+                new RefundWriter(
+                        contracts, limits, new ApprovalRules(approvalAbove), singleOperatorLimits, workflowStart));
+    }
+
+    private RefundIntake(Transactions transactions, RefundWriter writer) {
         this.transactions = transactions;
-        this.limits = limits;
-        this.contracts = contracts;
-        this.admissions = admissions;
-        this.startWorkflow = startWorkflow;
+        this.contracts = writer.contracts();
+        this.limits = writer.limits();
+        this.writer = writer;
     }
 
     /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
     public RefundIntake withoutWorkflowStart() {
-        return new RefundIntake(transactions, contracts, limits, approvalAbove, singleOperatorLimits, admissions, null);
+        return new RefundIntake(transactions, writer.with(new WorkflowStart.AlreadyRunning()));
     }
 
     /** A copy in which every operator's request waits for an approval, for an operator who was told that it would. */
     public RefundIntake alwaysRequiringApproval() {
-        return new RefundIntake(
-                transactions, contracts, limits, approvalAbove, SingleOperatorLimits.NONE, admissions, startWorkflow);
+        return new RefundIntake(transactions, writer.with(SingleOperatorLimits.NONE));
     }
 
     /**
@@ -139,7 +121,7 @@ public final class RefundIntake {
     /** Rejects a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public IntakeResult reject(ValidRefundRequest request, Rejected rejection) {
         IntakeResult result = transactions.read(sql -> {
-            IntakeResult stored = replayIfStored(sql, request);
+            IntakeResult stored = Replays.replayIfStored(sql, request);
             // A key conflict is not reported: the stored refund may be the same request, with the payment under another
             // ID.
             if (stored == null || stored instanceof Conflict) {
@@ -189,6 +171,9 @@ public final class RefundIntake {
      *
      * <p>Stores nothing and returns null if the request is a retry, is for the remaining balance, exceeds the balance or is rejected, or if
      * {@code alongside} violates a unique key. Call {@link RefundRequests#accept} in that case.
+     *
+     * <p>This saves an ordinary refund two transactions: the read that decides whether to refresh the payment, and a separate commit for
+     * {@code alongside}. It decides and writes exactly as {@link #accept} does.
      */
     public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
         if (request.all()) {
@@ -201,7 +186,10 @@ public final class RefundIntake {
                 LockedPayment payment = lockPayment(sql, request);
                 // The provider may have captured more since the registration, so the slow path checks with it before
                 // rejecting the request.
-                if (payment == null || balanceRejection(payment, request) != null) {
+                if (payment == null
+                        || AcceptanceRules.checkAmount(request, balance(payment))
+                                        .rejection()
+                                != null) {
                     return TransactionResult.rollBack(Optional.<Accepted>empty());
                 }
                 IntakeResult stored =
@@ -229,7 +217,7 @@ public final class RefundIntake {
             DSLContext sql, ValidRefundRequest request, Requester requester, long seenMinor) {
         LockedPayment payment = lockPayment(sql, request);
         IntakeResult result = Objects.requireNonNullElseGet(
-                replayIfStored(sql, request),
+                Replays.replayIfStored(sql, request),
                 () -> payment == null
                         ? RejectionMessages.unknownPayment(sql, request)
                         : storePreviewed(payment, request, requester, seenMinor));
@@ -240,17 +228,16 @@ public final class RefundIntake {
     private IntakeResult storePreviewed(
             LockedPayment payment, ValidRefundRequest request, Requester requester, long seenMinor) {
         boolean isAlreadySent = findAlreadySentMinor(payment.sql, payment.row(), request.key()) != null;
-        Rejected rejection = findPreviewRejection(
-                request, payment.row(), 0, isAlreadySent ? null : balanceRejection(payment, request));
-        if (rejection != null) {
-            return rejection;
-        }
-        RefundJobsRecord row = newRow(request, payment, requester);
-        if (!OperationKeys.tryToTake(payment.sql, request.key())) {
-            return resultForTakenKey(payment, row, request).value();
-        }
-        row.setSeenMinor(seenMinor);
-        return storeAccepted(payment, row, request, requester, isAlreadySent).value();
+        BalanceCheck check = isAlreadySent
+                ? BalanceCheck.alreadySent(request)
+                : AcceptanceRules.checkAmount(request, balance(payment));
+        return switch (decide(payment.row(), check)) {
+            case Decision.Accept accept ->
+                writer.storeAccepted(payment, accept, requester, () -> seenMinor)
+                        .value();
+            case Decision.DoesNotFit tooMuch -> RejectionMessages.lineDoesNotFit(tooMuch.code(), payment.row(), 0);
+            case Decision.Reject reject -> reject.rejection();
+        };
     }
 
     /**
@@ -260,29 +247,19 @@ public final class RefundIntake {
      * @param earlierMinor the sum of the requester's earlier requests for the same payment that are not stored yet
      */
     public @Nullable Rejected previewRejection(ValidRefundRequest request, PaymentsRecord payment, long earlierMinor) {
-        RejectionCode balanceError = balanceRejection(
+        Balance balance = balance(
                 payment,
-                earlierMinor + request.amount().minor(),
                 () -> transactions.read(
                         sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
+        RejectionCode balanceError =
+                AcceptanceRules.balanceRejection(earlierMinor + request.amount().minor(), balance);
         boolean fits = balanceError == null
                 || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null);
-        return findPreviewRejection(request, payment, earlierMinor, fits ? null : balanceError);
-    }
-
-    /** {@code balanceError} is the reason why the payment's balance does not allow the request, or null if it does. */
-    private @Nullable Rejected findPreviewRejection(
-            ValidRefundRequest request,
-            PaymentsRecord payment,
-            long earlierMinor,
-            @Nullable RejectionCode balanceError) {
-        Rejected invalid = RequestValidation.firstError(request, payment, contracts.apply(payment.getProvider()));
-        if (invalid != null) {
-            return invalid;
-        }
-        return balanceError == null
-                ? limits.rejectIfAmountExceedsLimit(request)
-                : rejectionWithBalance(balanceError, payment, earlierMinor);
+        return switch (decide(payment, BalanceCheck.of(request, fits ? null : balanceError))) {
+            case Decision.Accept accept -> null;
+            case Decision.DoesNotFit tooMuch -> RejectionMessages.lineDoesNotFit(tooMuch.code(), payment, earlierMinor);
+            case Decision.Reject reject -> reject.rejection();
+        };
     }
 
     /**
@@ -301,29 +278,15 @@ public final class RefundIntake {
 
     /** Whether refunding this much more of the payment would need an operator's approval. The payment need not be registered yet. */
     public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
-        return needsApproval(
+        return writer.exceedsApprovalThreshold(
                 payment,
                 amountMinor,
                 () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
     }
 
-    /** Builds the rejection for a line of a file. Earlier lines for the same payment count as refunded. */
-    private static Rejected rejectionWithBalance(RejectionCode code, PaymentsRecord payment, long earlierMinor) {
-        var left = new Money(
-                Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
-        String message = switch (code) {
-            case BALANCE_RESERVED ->
-                "amount: only " + left
-                        + " is refundable right now, because another refund is awaiting approval, review or"
-                        + " confirmation by the provider. Upload the line again once that refund is resolved";
-            default -> "amount: only " + left + " of the payment is refundable. Lower the amount, or delete the line";
-        };
-        return new Rejected(code, message);
-    }
-
     /** Returns the stored result if this exact request is stored; otherwise logs and returns {@code rejection}. Stores nothing. */
     public IntakeResult rejectUnlessStored(ValidRefundRequest request, Rejected rejection) {
-        IntakeResult stored = transactions.read(sql -> replayIfStored(sql, request));
+        IntakeResult stored = transactions.read(sql -> Replays.replayIfStored(sql, request));
         if (stored != null && !(stored instanceof Conflict)) {
             return stored;
         }
@@ -335,24 +298,21 @@ public final class RefundIntake {
     /**
      * Returns what {@link #accept(ValidRefundRequest, Requester)} would currently return for an operator's request. Stores, logs and counts
      * nothing.
+     *
+     * <p>This is a dry run: it makes the real writes and rolls them back. The result depends on those writes (a taken key, the daily
+     * totals, a matched webhook), and predicting them would take a second copy of {@link RefundWriter}.
      */
     public IntakeResult preview(ValidRefundRequest original, String operator) {
-        // transactions.read rolls back, so what store writes here is discarded.
-        return transactions.read(sql -> {
-            ValidRefundRequest request = withStoredPaymentId(sql, original);
+        return transactions.run(sql -> {
+            ValidRefundRequest request = Replays.withStoredPaymentId(sql, original);
             LockedPayment payment = lockPayment(sql, request);
-            IntakeResult stored = replayIfStored(sql, request);
-            return stored != null
-                    ? stored
-                    : store(sql, payment, request, new Requester.Operator(operator))
-                            .value();
+            IntakeResult stored = Replays.replayIfStored(sql, request);
+            return TransactionResult.rollBack(
+                    stored != null
+                            ? stored
+                            : store(sql, payment, request, new Requester.Operator(operator))
+                                    .value());
         });
-    }
-
-    /** Replaces a payment's second ID by the ID under which it is stored. */
-    private static ValidRefundRequest withStoredPaymentId(DSLContext sql, ValidRefundRequest request) {
-        return request.withPaymentId(
-                PaymentTables.storedId(sql, request.key().caller().value(), request.paymentId()));
     }
 
     /** Null if the request's payment is not registered. */
@@ -365,7 +325,7 @@ public final class RefundIntake {
             return transactions.run(sql -> store(sql, lockPayment(sql, request), request, requester));
         } catch (DuplicateKeyException taken) {
             // The key belongs to a declared earlier refund, or two late requests have raced for one tombstone.
-            IntakeResult result = transactions.read(sql -> replayIfStored(sql, request));
+            IntakeResult result = transactions.read(sql -> Replays.replayIfStored(sql, request));
             if (result == null) {
                 throw taken;
             }
@@ -373,56 +333,20 @@ public final class RefundIntake {
         }
     }
 
-    /**
-     * Whether this amount takes the sum of the payment's refunds without approval over {@code approvalAbove}. Skips the query for that sum
-     * if even the sum of all its refunds stays within the limit.
-     */
-    private boolean needsApproval(PaymentsRecord payment, long amountMinor, LongSupplier withoutApproval) {
-        long room = approvalAbove.getOrDefault(payment.getCurrency(), 0L) - amountMinor;
-        boolean surelyFits = payment.getPlain() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
-        return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
+    private static Balance balance(LockedPayment payment) {
+        return balance(payment.row(), () -> provisionalDeductions(payment.sql, payment.row(), payment.books()));
     }
 
-    /** Returns why the payment's balance does not allow the request, or null if the balance allows it. */
-    private static @Nullable RejectionCode balanceRejection(LockedPayment payment, ValidRefundRequest request) {
-        return request.seenBalanceDiffersFrom(StoredPayment.of(payment.row()).refundableMinor())
-                ? RejectionCode.BALANCE_CHANGED
-                : balanceRejection(
-                        payment.row(),
-                        request.amount().minor(),
-                        () -> provisionalDeductions(payment.sql, payment.row(), payment.books()));
-    }
-
-    /**
-     * Returns why the amount does not fit the payment's balance, or null if it fits. A rejection is final only if the amount would not fit
-     * even without the provisional deductions.
-     */
-    private static @Nullable RejectionCode balanceRejection(
-            PaymentsRecord row, long amountMinor, Supplier<ProvisionalDeductions> deductions) {
-        if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
-            return null;
-        }
-        ProvisionalDeductions provisional = deductions.get();
+    private static Balance balance(PaymentsRecord row, Supplier<ProvisionalDeductions> provisional) {
         long taken =
                 row.getReservedMinor() + row.getRefundedMinor() + row.getExternalMinor() + row.getUnrefundableMinor();
-        long missing = taken - provisional.outflowsMinor() + amountMinor - row.getCapturedMinor();
-        // Example: the bank has taken all 100.00 for an open dispute. A refund of 30.00 is accepted and held, because
-        // winning the dispute returns the 100.00. The check before its send still stops a refund that does not fit.
-        if (missing <= 0 && Disputes.isDisputed(row)) {
-            return null;
-        }
-        return missing <= provisional.awaitingDecisionMinor()
-                ? RejectionCode.BALANCE_RESERVED
-                : RejectionCode.EXCEEDS_REFUNDABLE;
+        return new Balance(
+                row.getCapturedMinor(),
+                taken,
+                StoredPayment.of(row).refundableMinor(),
+                Disputes.isDisputed(row),
+                provisional);
     }
-
-    /**
-     * The deductions from the balance that may still be released.
-     *
-     * @param awaitingDecisionMinor the amount reserved by refunds that await an approval or a review
-     * @param outflowsMinor the amount of unconfirmed reports, and of chargebacks whose disputes are open
-     */
-    private record ProvisionalDeductions(long awaitingDecisionMinor, long outflowsMinor) {}
 
     private static ProvisionalDeductions provisionalDeductions(
             DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
@@ -450,41 +374,25 @@ public final class RefundIntake {
                         sql, payment, contract.key().keyOf(key));
     }
 
-    /**
-     * The result of checking a request against the balance. The request has its final amount, and {@code rejection} is null if that amount
-     * fits.
-     */
-    private record BalanceCheck(
-            ValidRefundRequest request, @Nullable RejectionCode rejection) {}
-
-    private static BalanceCheck checkBalance(
-            LockedPayment payment, ValidRefundRequest request, @Nullable Long alreadySentMinor) {
+    private BalanceCheck checkBalance(LockedPayment payment, ValidRefundRequest request) {
+        Long alreadySentMinor = findAlreadySentMinor(payment.sql, payment.row(), request.key());
         if (alreadySentMinor != null) {
-            return new BalanceCheck(request.all() ? request.asAll(alreadySentMinor) : request, null);
+            return BalanceCheck.alreadySent(request.all() ? request.asAll(alreadySentMinor) : request);
         }
         return request.all()
-                ? resolveAll(payment, request)
-                : new BalanceCheck(request, balanceRejection(payment, request));
+                ? AcceptanceRules.resolveAll(
+                        request,
+                        balance(payment),
+                        payment::books,
+                        books -> remainingBalanceMinor(payment.sql, payment.row(), books))
+                : AcceptanceRules.checkAmount(request, balance(payment));
     }
 
-    /** Computes the amount of a request for the remaining balance. A rejected request is stored with the seen or the captured amount. */
-    private static BalanceCheck resolveAll(LockedPayment payment, ValidRefundRequest request) {
-        PaymentsRecord row = payment.row();
-        long captured = row.getCapturedMinor();
-        if (request.seenBalanceDiffersFrom(StoredPayment.of(row).refundableMinor())) {
-            long seen = Objects.requireNonNull(request.seenRefundableMinor());
-            return new BalanceCheck(
-                    request.asAll(seen > 0 && seen < captured ? seen : captured), RejectionCode.BALANCE_CHANGED);
-        }
-
-        PaymentBooks books = payment.books();
-        if (RemainingBalance.mayIncrease(books, Disputes.isDisputed(row))) {
-            return new BalanceCheck(request.asAll(captured), RejectionCode.BALANCE_RESERVED);
-        }
-        long left = remainingBalanceMinor(payment.sql, row, books);
-        return left == 0
-                ? new BalanceCheck(request.asAll(captured), RejectionCode.EXCEEDS_REFUNDABLE)
-                : new BalanceCheck(request.asAll(left), null);
+    private Decision decide(PaymentsRecord payment, BalanceCheck check) {
+        return AcceptanceRules.decide(
+                check,
+                RequestValidation.firstError(check.request(), payment, contracts.apply(payment.getProvider())),
+                () -> limits.rejectIfAmountExceedsLimit(check.request()));
     }
 
     /**
@@ -498,78 +406,26 @@ public final class RefundIntake {
             return rejectWithoutStoring(sql, original, RejectionMessages.unknownPayment(sql, original));
         }
 
-        Long alreadySentMinor = findAlreadySentMinor(sql, payment.row(), original.key());
-        BalanceCheck check = checkBalance(payment, original, alreadySentMinor);
-        ValidRefundRequest request = check.request();
-        Rejected unstored = findRejectionThatLeavesKeyFree(payment, check);
-        if (unstored != null) {
-            return rejectWithoutStoring(sql, request, unstored);
-        }
-
-        RefundJobsRecord row = newRow(request, payment, requester);
-        if (!OperationKeys.tryToTake(sql, request.key())) {
-            return resultForTakenKey(payment, row, request);
-        }
-        if (check.rejection() != null) {
-            return storeRejection(payment, row, requester, check.rejection());
-        }
-
-        row.setSeenMinor(seenMinor(payment, request, requester));
-        return storeAccepted(payment, row, request, requester, alreadySentMinor != null);
-    }
-
-    private @Nullable Rejected findRejectionThatLeavesKeyFree(LockedPayment payment, BalanceCheck check) {
-        PaymentsRecord row = payment.row();
-        Rejected invalid = RequestValidation.firstError(check.request(), row, contracts.apply(row.getProvider()));
-        RejectionCode rejection = check.rejection();
-        if (invalid != null) {
-            return invalid;
-        }
-        if (rejection == null) {
-            return limits.rejectIfAmountExceedsLimit(check.request());
-        }
-
-        return rejection.isStoredAsFailedRefund()
-                ? null
-                : RejectionMessages.balanceUndecided(
-                        check.request(), StoredPayment.of(row).refundableMinor());
+        return switch (decide(payment.row(), checkBalance(payment, original))) {
+            case Decision.Accept accept ->
+                writer.storeAccepted(payment, accept, requester, () -> seenMinor(payment, accept.request(), requester));
+            case Decision.DoesNotFit failed
+            when failed.code().isStoredAsFailedRefund() -> writer.storeFailed(payment, failed, requester);
+            case Decision.DoesNotFit undecided ->
+                rejectWithoutStoring(
+                        sql,
+                        undecided.request(),
+                        RejectionMessages.balanceUndecided(
+                                undecided.request(),
+                                StoredPayment.of(payment.row()).refundableMinor()));
+            case Decision.Reject reject -> rejectWithoutStoring(sql, reject.request(), reject.rejection());
+        };
     }
 
     /** If the key is stored already, returns that refund's result or the key conflict instead of the rejection. */
     private static TransactionResult<IntakeResult> rejectWithoutStoring(
             DSLContext sql, ValidRefundRequest request, Rejected rejection) {
-        return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), rejection));
-    }
-
-    /**
-     * Handles a key that is already taken. Either the request is a retry, or its cancellation arrived first and it is stored as cancelled.
-     */
-    private static TransactionResult<IntakeResult> resultForTakenKey(
-            LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request) {
-        IntakeResult repeat = replayIfStored(payment.sql, request);
-        if (repeat != null) {
-            return TransactionResult.rollBack(repeat);
-        }
-
-        Transitions.insert(payment, row, TransitionCause.CANCELLED);
-        // If this key was paid by a send that the database has since lost, operators get a case.
-        LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
-        OrphanMatcher.matchByProviderKey(refund);
-        return TransactionResult.commit(new AlreadyAccepted(refund.status()));
-    }
-
-    private static TransactionResult<IntakeResult> storeRejection(
-            LockedPayment payment, RefundJobsRecord row, Requester requester, RejectionCode rejection) {
-        if (requester instanceof Requester.Operator(String name)) {
-            audit(payment, row, name, OperatorActions.Kind.REQUEST_REFUND, "rejected: " + rejection.word());
-        }
-        row.setFailureCode(rejection.word());
-        Transitions.insert(payment, row, TransitionCause.REJECTED);
-        return TransactionResult.commit(
-                rejection == RejectionCode.BALANCE_CHANGED
-                        ? RejectionMessages.balanceChanged(payment)
-                        : RejectionMessages.exceedsRefundable(
-                                row, StoredPayment.of(payment.row()).refundableMinor()));
+        return TransactionResult.rollBack(Objects.requireNonNullElse(Replays.replayIfStored(sql, request), rejection));
     }
 
     /**
@@ -590,225 +446,5 @@ public final class RefundIntake {
                 ? books.sumMinor(
                         external.outflows().stream().filter(Outflow::isHistory).toList())
                 : 0;
-    }
-
-    private TransactionResult<IntakeResult> storeAccepted(
-            LockedPayment payment,
-            RefundJobsRecord row,
-            ValidRefundRequest request,
-            Requester requester,
-            boolean isAlreadySent) {
-        if (row.getAmountMinor() > StoredPayment.of(payment.row()).refundableMinor()) {
-            payment.markForRecount();
-        }
-
-        Approval approval = decideApproval(payment, row, request, requester);
-        row.setApprovalRequired(approval != Approval.NOT_NEEDED);
-        if (approval == Approval.GIVEN) {
-            row.setApprovedDigest(Holds.approvalDigest(row, payment.row()));
-        }
-        if (approval == Approval.AWAITED) {
-            Holds.holdNewRefund(row, HoldReason.APPROVAL);
-        } else if (Disputes.isDisputed(payment.row())) {
-            Holds.holdNewRefund(row, HoldReason.DISPUTED);
-        } else if (requester instanceof Requester.Shop && !isAlreadySent) {
-            startWorkflowIfNothingWaits(payment.sql, row, payment.row());
-        }
-
-        Transitions.insert(payment, row, TransitionCause.ACCEPTED);
-        if (approval == Approval.AWAITED) {
-            Holds.requestSendApproval(payment, row);
-        }
-        RefundStatus status = Jobs.status(row, row.getCreatedAt());
-        if (isAlreadySent) {
-            LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
-            OrphanMatcher.matchByProviderKey(refund);
-            status = refund.status();
-        }
-
-        // An operator's request is added to the daily total only when it may be sent, so that requests which nobody
-        // approves cannot use up a caller's daily limit.
-        Rejected overLimit = requester instanceof Requester.Operator && approval == Approval.AWAITED
-                ? null
-                : limits.tryAddToDailyTotal(payment.sql, request, row.getCreatedAt());
-        return overLimit == null
-                ? TransactionResult.commit(new Accepted(status, row.getProviderKey(), row.getCreatedAt()))
-                : TransactionResult.rollBack(overLimit);
-    }
-
-    private enum Approval {
-        NOT_NEEDED,
-        /**
-         * Approved together with the request, or by an operator within the {@link SingleOperatorLimits}. Correcting the payment voids the
-         * approval.
-         */
-        GIVEN,
-        AWAITED
-    }
-
-    /**
-     * Decides whether the refund needs an approval. Also counts an operator's request against the {@link SingleOperatorLimits}, and writes
-     * it to the audit log.
-     */
-    private Approval decideApproval(
-            LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request, Requester requester) {
-        if (requester instanceof Requester.Operator(String name)) {
-            boolean isSelfApproved = knowsAboutOtherRefunds(request, payment)
-                    && singleOperatorLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
-            audit(
-                    payment,
-                    row,
-                    name,
-                    isSelfApproved ? OperatorActions.Kind.REFUND_ALONE : OperatorActions.Kind.REQUEST_REFUND,
-                    null);
-            return isSelfApproved ? Approval.GIVEN : Approval.AWAITED;
-        }
-
-        boolean isNeeded = requester.operatorName() != null
-                || needsApproval(
-                        payment.row(),
-                        row.getAmountMinor(),
-                        () -> PaymentTables.sumNeedingNoApprovalMinor(payment.sql, payment.row()));
-        if (!isNeeded) {
-            return Approval.NOT_NEEDED;
-        }
-        return requester.isApproved() ? Approval.GIVEN : Approval.AWAITED;
-    }
-
-    private static void audit(
-            LockedPayment payment,
-            RefundJobsRecord row,
-            String operator,
-            OperatorActions.Kind kind,
-            @Nullable String detail) {
-        OperatorActions.record(
-                payment.sql,
-                new OperatorActions.Action(
-                        operator, kind, OperatorActions.ActionTarget.refund(row), detail, row.getReason()));
-    }
-
-    /**
-     * Whether the requester knows about the payment's other refunds and chargebacks, which an approver would see. If not, the request needs
-     * a second approval. This is false in three situations:
-     *
-     * <ul>
-     *   <li>Money has left and the request has no seen balance. For example, a script requests 20.00 twice under two keys.
-     *   <li>The amount exceeds the balance, for example because a dispute has taken the whole payment. A balance of zero does not reveal
-     *       what else was requested.
-     *   <li>Another refund is in manual review. If 30.00 is stuck there and the customer calls, a new 35.00 may be for the same thing.
-     * </ul>
-     */
-    private static boolean knowsAboutOtherRefunds(ValidRefundRequest request, LockedPayment payment) {
-        long refundableMinor = StoredPayment.of(payment.row()).refundableMinor();
-        return request.amount().minor() <= refundableMinor
-                && (request.seenRefundableMinor() != null
-                        || refundableMinor == payment.row().getCapturedMinor())
-                && payment.allBooks().refunds().stream().noneMatch(other -> other.state() == RefundState.MANUAL_REVIEW);
-    }
-
-    private void startWorkflowIfNothingWaits(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
-        if (startWorkflow == null) {
-            // The workflow claims the refund next, and needs no signal for that.
-            row.setWakeAt(row.getCreatedAt().plus(LockedRefund.WORKFLOW_HEAD_START));
-            return;
-        }
-        // If the payment has another open refund, use the queue. Only the dispatcher limits how many refunds of one
-        // payment run concurrently.
-        if (admissions == null || payment.getReservedMinor() > 0) {
-            return;
-        }
-        Permits permits =
-                admissions.tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getExternalMinor() > 0);
-        if (permits != null) {
-            Transactions.afterCommit(sql, () -> startWorkflow.accept(Jobs.workflowRequest(row)));
-            // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
-            Transactions.afterRollback(sql, () -> admissions.returnPermits(permits));
-        }
-    }
-
-    private RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, Requester requester) {
-        ProviderContract contract =
-                Objects.requireNonNull(contracts.apply(payment.row().getProvider()));
-        RefundJobsRecord row = newRow(request, payment, contract);
-        row.setRequestedBy(requester.operatorName());
-        row.setBatchId(requester instanceof Requester.Batch batch ? batch.id() : null);
-        row.setLane(row.getBulk() && !(requester instanceof Requester.Operator) ? Lane.BULK : Lane.SINGLE);
-
-        // An operator may request a refund under the caller's key without knowing the caller's metadata. The caller's
-        // own request must then still count as a retry.
-        boolean lacksCallersMetadata =
-                requester.operatorName() != null && request.extras().metadata().isEmpty();
-        SentFields.store(row, request.extras(), contract.fields().sendsMetadata() && !lacksCallersMetadata);
-        return row;
-    }
-
-    static RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, ProviderContract contract) {
-        Instant now = payment.lockedAt;
-        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        request.extras().metadata().forEach(metadata::put);
-        RefundJobsRecord row = new RefundJobsRecord();
-        row.setCaller(request.key().caller().value());
-        row.setOperationKey(request.key().operationKey().value());
-        row.setRequestHash(request.hash());
-        row.setPaymentId(request.paymentId());
-        row.setAmountMinor(request.amount().minor());
-        row.setCurrency(request.amount().currency());
-        row.setReason(request.extras().reason());
-        row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
-        row.setBulk(request.extras().bulk());
-        row.setSendsMetadata(false);
-        row.setWithoutReversal(false);
-        row.setNamedByProviderPaymentId(
-                request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
-        row.setProvider(payment.row().getProvider());
-        row.setProviderAccount(payment.row().getProviderAccount());
-        // Stored, so that a later change of the contract cannot change the key of an existing refund.
-        row.setProviderKey(contract.key().keyOf(request.key()).value());
-        row.setAttempt(0L);
-        row.setSeenMinor(0L);
-        row.setNextAction(NextAction.SEND);
-        row.setNextRunAt(now);
-        row.setCreatedAt(now);
-        row.setUpdatedAt(now);
-        return row;
-    }
-
-    private static @Nullable IntakeResult replayIfStored(DSLContext sql, ValidRefundRequest request) {
-        RefundJobsRecord stored = Jobs.find(sql, request.key());
-        if (stored == null) {
-            return null;
-        }
-        boolean hasStoredId = stored.getPaymentId().equals(request.paymentId());
-        return resultForStoredKey(sql, stored, hasStoredId ? request : withStoredPaymentId(sql, request));
-    }
-
-    /**
-     * Whether the request is a retry of the refund stored under its key. If "all" resolved to 70.00, then both "all" and 70.00 are retries.
-     * But "all" is not a retry of a request for 4.50, because the caller would wrongly conclude that the whole payment was refunded.
-     */
-    public static boolean isRepeatOf(RefundJobsRecord stored, ValidRefundRequest request) {
-        String hash = request.hash();
-        boolean isSameMoney = hash.equals(stored.getRequestHash())
-                || hash.equals(Jobs.request(stored).hash());
-        return isSameMoney && SentFields.areSame(stored, request.extras());
-    }
-
-    private static IntakeResult resultForStoredKey(
-            DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
-        if (!isRepeatOf(stored, request)) {
-            return RejectionMessages.conflict(stored, request);
-        }
-        if (!stored.getRejected()) {
-            return new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
-        }
-        if (RejectionCode.of(stored.getFailureCode()) == RejectionCode.BALANCE_CHANGED) {
-            return RejectionMessages.balanceChangedEarlier();
-        }
-        long leftMinor = sql.select(Transitions.refundableMinorAtRejection())
-                .from(REFUND_JOBS)
-                .where(REFUND_JOBS.ID.eq(stored.getId()))
-                .fetchSingle()
-                .value1();
-        return RejectionMessages.exceedsRefundable(stored, leftMinor);
     }
 }

@@ -6,6 +6,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.refund.IntakeResult.Conflict;
 import dev.refundfence.refund.IntakeResult.Rejected;
@@ -58,6 +59,20 @@ public final class RejectionMessages {
                 problem + " not yet confirmed by the provider. Nothing was stored. Retry later with the same key");
     }
 
+    /** Builds the rejection for a line of a file. Earlier lines for the same payment count as refunded. */
+    static Rejected lineDoesNotFit(RejectionCode code, PaymentsRecord payment, long earlierMinor) {
+        var left = new Money(
+                Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
+        String message = switch (code) {
+            case BALANCE_RESERVED ->
+                "amount: only " + left
+                        + " is refundable right now, because another refund is awaiting approval, review or"
+                        + " confirmation by the provider. Upload the line again once that refund is resolved";
+            default -> "amount: only " + left + " of the payment is refundable. Lower the amount, or delete the line";
+        };
+        return new Rejected(code, message);
+    }
+
     /**
      * The first response to a request whose {@code seen_refundable_minor} is out of date. It gives the current balance and what has lowered
      * it.
@@ -90,7 +105,7 @@ public final class RejectionMessages {
                         + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
-    /** For a request that has the key of {@code stored}, and is not {@linkplain RefundIntake#isRepeatOf a repeat of it}. */
+    /** For a request that has the key of {@code stored}, and is not {@linkplain Replays#isRepeatOf a repeat of it}. */
     public static Conflict conflict(RefundJobsRecord stored, ValidRefundRequest request) {
         if (!stored.getPaymentId().equals(request.paymentId())) {
             return conflict(stored, "is for a different payment");

@@ -25,6 +25,7 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.SingleOperatorLimits;
+import dev.refundfence.engine.intake.WorkflowStart;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
@@ -500,8 +501,7 @@ class AdmissionsTest {
                 new DailyLimits(Map.of()),
                 Map.of(),
                 SingleOperatorLimits.NONE,
-                admissions,
-                start);
+                new WorkflowStart.AtOnce(admissions, start));
     }
 
     @Test

@@ -23,6 +23,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.SingleOperatorLimits;
+import dev.refundfence.engine.intake.WorkflowStart;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -85,7 +86,8 @@ class SingleOperatorLimitsTest {
     }
 
     private static RefundIntake intake(Transactions transactions, DailyLimits limits) {
-        return new RefundIntake(transactions, StoreFixture::contract, limits, Map.of(), LIMITS, null, request -> {});
+        return new RefundIntake(
+                transactions, StoreFixture::contract, limits, Map.of(), LIMITS, new WorkflowStart.Queued());
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.SentFields;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.IntakeResult.AlreadyAccepted;
+import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the result for a request whose operation key already belongs to a stored refund. */
+public final class Replays {
+
+    private Replays() {}
+
+    /** The stored result or a key conflict; null if no refund has this key. */
+    static @Nullable IntakeResult replayIfStored(DSLContext sql, ValidRefundRequest request) {
+        RefundJobsRecord stored = Jobs.find(sql, request.key());
+        if (stored == null) {
+            return null;
+        }
+        boolean hasStoredId = stored.getPaymentId().equals(request.paymentId());
+        return resultForStoredKey(sql, stored, hasStoredId ? request : withStoredPaymentId(sql, request));
+    }
+
+    /**
+     * Whether the request is a retry of the refund stored under its key. If "all" resolved to 70.00, then both "all" and 70.00 are retries.
+     * But "all" is not a retry of a request for 4.50, because the caller would wrongly conclude that the whole payment was refunded.
+     */
+    public static boolean isRepeatOf(RefundJobsRecord stored, ValidRefundRequest request) {
+        String hash = request.hash();
+        boolean isSameMoney = hash.equals(stored.getRequestHash())
+                || hash.equals(Jobs.request(stored).hash());
+        return isSameMoney && SentFields.areSame(stored, request.extras());
+    }
+
+    private static IntakeResult resultForStoredKey(
+            DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
+        if (!isRepeatOf(stored, request)) {
+            return RejectionMessages.conflict(stored, request);
+        }
+        if (!stored.getRejected()) {
+            return new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
+        }
+        if (RejectionCode.of(stored.getFailureCode()) == RejectionCode.BALANCE_CHANGED) {
+            return RejectionMessages.balanceChangedEarlier();
+        }
+        long leftMinor = sql.select(Transitions.refundableMinorAtRejection())
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.ID.eq(stored.getId()))
+                .fetchSingle()
+                .value1();
+        return RejectionMessages.exceedsRefundable(stored, leftMinor);
+    }
+
+    /** Replaces a payment's second ID by the ID under which it is stored. */
+    static ValidRefundRequest withStoredPaymentId(DSLContext sql, ValidRefundRequest request) {
+        return request.withPaymentId(
+                PaymentTables.storedId(sql, request.key().caller().value(), request.paymentId()));
+    }
+}
