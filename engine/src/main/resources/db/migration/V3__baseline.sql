@@ -257,8 +257,9 @@ CREATE TABLE payments (
     -- started.
     read_due_at         DATETIME(6)  NULL,
     read_version        BIGINT       NOT NULL DEFAULT 0,
-    -- True if the payment has only ordinary refunds by its caller, so that most of them need not be loaded (PaymentBooks.isPlain).
-    plain               BOOLEAN      NOT NULL DEFAULT TRUE,
+    -- True if the payment has only ordinary refunds by its caller, so that most of them need not be loaded
+    -- (PaymentBooks.hasOnlyOrdinaryRefunds).
+    only_ordinary_refunds BOOLEAN    NOT NULL DEFAULT TRUE,
     created_at          DATETIME(6)  NOT NULL,
     CONSTRAINT pk_payments PRIMARY KEY (caller, payment_id),
     -- Without this key, any caller that knows a payment's provider ID could register and refund the payment again.

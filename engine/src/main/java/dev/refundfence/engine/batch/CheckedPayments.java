@@ -10,7 +10,7 @@ import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.RemainingBalance;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
@@ -60,13 +60,13 @@ final class CheckedPayments implements KnownPayments {
     static final class ProjectedPayment {
         final PaymentsRecord row;
         /** The payment's refunds, and all money that has left it; null if the payment is not registered yet. */
-        final @Nullable PaymentBooks books;
+        final @Nullable CompleteBooks books;
         /** The sum that the batch's earlier lines refund from this payment. */
         long earlierLinesMinor;
         /** Whether the provider shows a refund that may fail or have failed, and that {@link #books} cannot tell of. */
         boolean showsRefundThatMayFail;
 
-        ProjectedPayment(PaymentsRecord row, @Nullable PaymentBooks books) {
+        ProjectedPayment(PaymentsRecord row, @Nullable CompleteBooks books) {
             this.row = row;
             this.books = books;
         }
@@ -227,10 +227,10 @@ final class CheckedPayments implements KnownPayments {
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {
         List<PaymentsRecord> rows = PaymentTables.findAll(sql, caller, ids);
-        Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
+        Map<String, CompleteBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
         Map<String, ProjectedPayment> entries = new HashMap<>();
         for (PaymentsRecord row : rows) {
-            PaymentBooks seen = Objects.requireNonNull(books.get(row.getPaymentId()));
+            CompleteBooks seen = Objects.requireNonNull(books.get(row.getPaymentId()));
             // The row was read earlier, without a lock. A line's amount must be computed from the same records as the
             // external money that is stored with the line.
             PaymentTables.setBalance(row, seen);

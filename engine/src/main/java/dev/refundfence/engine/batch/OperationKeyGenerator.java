@@ -3,7 +3,7 @@ package dev.refundfence.engine.batch;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -73,7 +73,7 @@ public final class OperationKeyGenerator {
      * the same. A key without an item stands for all items. False if {@code key} is not derived. A successor key may pay the rest of its own
      * predecessor.
      */
-    static boolean isRefundedUnderOtherKey(OperationKey key, PaymentBooks books) {
+    static boolean isRefundedUnderOtherKey(OperationKey key, CompleteBooks books) {
         return books.refunds().stream()
                 .filter(refund ->
                         refund.isReportedToCallerAsPaid() || !refund.state().isClosed())

@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
@@ -216,7 +217,7 @@ public final class LockedPayment {
     public void replaceRegistration(Payment payment) {
         boolean moves = !payment.providerRef().equals(providerRef());
         if (moves) {
-            PaymentBooks books = allBooks();
+            CompleteBooks books = allBooks();
             for (Outflow reported : books.outflows()) {
                 if (books.isOfSentRefund(reported)) {
                     continue;
@@ -338,8 +339,8 @@ public final class LockedPayment {
     }
 
     /**
-     * Loads the payment's refunds and outflows. For a {@linkplain PaymentBooks#isPlain plain} payment, most refunds are loaded only as a
-     * sum.
+     * Loads the payment's refunds and outflows. If it has {@linkplain PaymentBooks#hasOnlyOrdinaryRefunds only ordinary refunds}, most of
+     * them are loaded only as a sum.
      */
     public PaymentBooks books() {
         return books(null);
@@ -356,13 +357,13 @@ public final class LockedPayment {
     }
 
     /** Like {@link #books()}, but loads every refund individually. */
-    public PaymentBooks allBooks() {
+    public CompleteBooks allBooks() {
         return PaymentTables.readBooks(sql, row);
     }
 
     /** Whether {@link #books()} reads only a few rows, however many refunds the payment has had. */
     public boolean canLoadRefundsAsSum() {
-        return row.getPlain() && !needsRecount;
+        return row.getOnlyOrdinaryRefunds() && !needsRecount;
     }
 
     public void reserve(long amountMinor) {
@@ -375,7 +376,7 @@ public final class LockedPayment {
      */
     public void applyRefundChange(Supplier<PaymentBooks> booksAfterChange) {
         PaymentBooks after = canLoadRefundsAsSum() ? booksAfterChange.get() : null;
-        if (after != null && after.isPlain()) {
+        if (after != null && after.hasOnlyOrdinaryRefunds()) {
 
             PaymentTables.setBalance(row, after);
         } else {
@@ -394,7 +395,7 @@ public final class LockedPayment {
      */
     public void flush() {
         if (needsRecount) {
-            PaymentBooks all = books();
+            CompleteBooks all = allBooks();
             Cases.replaceStoredCases(sql, row, all.cases());
             long deductedBefore = deductedMinor();
             PaymentTables.setBalance(row, all);
@@ -430,7 +431,7 @@ public final class LockedPayment {
      * <p>A refund that was paid another way keeps its amount, because {@code CaseRules} needs it. This update needs no fence: it changes no
      * refund's state, and the send rules read the amount under the same lock.
      */
-    private void lowerSeenAmounts(PaymentBooks books) {
+    private void lowerSeenAmounts(CompleteBooks books) {
         for (PaymentBooks.Refund refund : books.refunds()) {
             if (refund.seenMinor() > 0 && refund.state() != RefundState.PAID_ANOTHER_WAY) {
                 long externalMinor = books.duplicateRule().externalTo(refund).minor();

@@ -165,7 +165,9 @@ public final class Outflows {
         }
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
-            if (payment.getPlain() && payment.getReservedMinor() == 0 && total.minor() == payment.getRefundedMinor()) {
+            if (payment.getOnlyOrdinaryRefunds()
+                    && payment.getReservedMinor() == 0
+                    && total.minor() == payment.getRefundedMinor()) {
                 return;
             }
             PaymentBooks books = locked.books();
@@ -217,7 +219,7 @@ public final class Outflows {
         }
         // 500 refunds of one payment cause 500 webhooks, most with an outdated total. They must not stop the remaining
         // sends.
-        if (books.isPlain() && totalMinor <= books.confirmedRefundedMinor()) {
+        if (books.hasOnlyOrdinaryRefunds() && totalMinor <= books.confirmedRefundedMinor()) {
             PaymentReads.scheduleInBackground(payment);
         } else {
             PaymentReads.requestForTotal(payment, books, totalMinor);

@@ -7,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
@@ -103,7 +104,7 @@ public final class PaymentTables {
         row.setMarkedDisputed(false);
         row.setDisputeOpen(false);
         row.setReadVersion(0L);
-        row.setPlain(true);
+        row.setOnlyOrdinaryRefunds(true);
         row.setIdFromFile(false);
         row.setAmountFromFile(false);
         return row;
@@ -209,12 +210,13 @@ public final class PaymentTables {
         payment.setExternalMinor(sums.external());
         payment.setExcessMinor(sums.excess());
         payment.setUnrefundableMinor(books.unrefundableMinor());
-        payment.setPlain(books.isPlain());
+        payment.setOnlyOrdinaryRefunds(books.hasOnlyOrdinaryRefunds());
     }
 
     /**
-     * Loads the books of a locked, {@linkplain PaymentBooks#isPlain plain} payment without loading every refund. Only the refund with this
-     * ID and the refunds whose {@code summed} column is false are loaded. The rest are represented by sums taken from the stored balance.
+     * Loads the books of a locked payment {@linkplain PaymentBooks#hasOnlyOrdinaryRefunds with only ordinary refunds}. Only the refund
+     * with this ID and the refunds whose {@code summed} column is false are loaded. The rest are represented by sums taken from the stored
+     * balance.
      */
     static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
         var read = sql.select(REFUND_COLUMNS)
@@ -257,35 +259,49 @@ public final class PaymentTables {
                 .orderBy(OUTFLOWS.ID)
                 .fetch(Outflows::toOutflow);
 
-        return toBooks(sql, payment, refunds, outflows, PaymentBooks.ReadState.NOT_NEEDED)
+        return new PaymentBooks(
+                        captured(payment),
+                        providerLimit(payment),
+                        Transactions.of(sql).duplicateThresholdPercent(),
+                        refunds,
+                        outflows,
+                        PaymentBooks.SummedRefunds.NONE,
+                        PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }
 
-    private static PaymentBooks toBooks(
+    private static CompleteBooks toCompleteBooks(
             DSLContext sql,
             PaymentsRecord payment,
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
             PaymentBooks.ReadState read) {
-        Long limitMinor = payment.getProviderLimitMinor();
-        return new PaymentBooks(
-                new Money(payment.getCapturedMinor(), payment.getCurrency()),
-                limitMinor == null ? null : new PaymentBooks.ProviderLimit(payment.getProvider(), limitMinor),
+        return new CompleteBooks(
+                captured(payment),
+                providerLimit(payment),
                 Transactions.of(sql).duplicateThresholdPercent(),
                 refunds,
                 outflows,
-                PaymentBooks.SummedRefunds.NONE,
                 read);
     }
 
+    private static Money captured(PaymentsRecord payment) {
+        return new Money(payment.getCapturedMinor(), payment.getCurrency());
+    }
+
+    private static PaymentBooks.@Nullable ProviderLimit providerLimit(PaymentsRecord payment) {
+        Long limitMinor = payment.getProviderLimitMinor();
+        return limitMinor == null ? null : new PaymentBooks.ProviderLimit(payment.getProvider(), limitMinor);
+    }
+
     /** Reads all of the payment's books. They are consistent if the payment is locked. */
-    public static PaymentBooks readBooks(DSLContext sql, PaymentsRecord payment) {
+    public static CompleteBooks readBooks(DSLContext sql, PaymentsRecord payment) {
         return Objects.requireNonNull(
                 readBooks(sql, payment.getCaller(), List.of(payment)).get(payment.getPaymentId()));
     }
 
     /** Returns the books by payment ID. */
-    public static Map<String, PaymentBooks> readBooks(DSLContext sql, String caller, List<PaymentsRecord> payments) {
+    public static Map<String, CompleteBooks> readBooks(DSLContext sql, String caller, List<PaymentsRecord> payments) {
         List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
         // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.
         Map<String, List<Outflow>> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
@@ -302,7 +318,7 @@ public final class PaymentTables {
         return payments.stream()
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
-                        payment -> toBooks(
+                        payment -> toCompleteBooks(
                                 sql,
                                 payment,
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),

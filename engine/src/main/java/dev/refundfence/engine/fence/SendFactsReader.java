@@ -138,7 +138,7 @@ final class SendFactsReader {
      */
     private static long confirmedRefundedMinor(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
 
-        if (!payment.getPlain()) {
+        if (!payment.getOnlyOrdinaryRefunds()) {
             return sql.select(CONFIRMED_SUM)
                     .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
                     .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()), isConfirmedRefund(payment))

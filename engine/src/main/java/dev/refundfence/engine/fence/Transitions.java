@@ -135,7 +135,8 @@ public final class Transitions {
         if (refund.state() == RefundState.RETURNED) {
             return WaitsFor.Simple.RETURNED;
         }
-        // If a refund that was reported as paid fails after all, only the shop is notified. The refund's batch may have finished long ago.
+        // If a refund that was reported as paid fails after all, only the shop is notified. The refund's batch may have
+        // finished long ago.
         if (cause == TransitionCause.CONFIRM_NOTHING_MOVED
                 && from != RefundState.MANUAL_REVIEW
                 && !(PaymentTables.requester(refund.row) instanceof Requester.Shop)) {

@@ -11,9 +11,9 @@ import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
@@ -114,7 +114,7 @@ final class EarlierRefundImporter {
     }
 
     private static Map<String, KnownRefund> storedRefundsById(LockedPayment payment, boolean wasReadAtProvider) {
-        PaymentBooks books = payment.allBooks();
+        CompleteBooks books = payment.allBooks();
         Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
             // A manual payout that is not linked to a refund may have paid one of our requests. It counts as an earlier
@@ -225,7 +225,7 @@ final class EarlierRefundImporter {
 
     /** The sum of the confirmed refunds and the declared manual payouts. */
     private long paidOutMinor() {
-        PaymentBooks books = payment.allBooks();
+        CompleteBooks books = payment.allBooks();
         long declaredTransfersMinor = books.outflows().stream()
                 .filter(outflow ->
                         outflow.kind() == OutflowKind.TRANSFER && outflow.isConfirmed() && isDeclared(outflow))
@@ -267,7 +267,7 @@ final class EarlierRefundImporter {
      * before, without an ID. Treating the two as one refund would send the request, and treating them as two may count one refund twice.
      */
     private boolean isAmbiguousMatch(EarlierRefund refund, KnownRefund match) {
-        PaymentBooks books = payment.allBooks();
+        CompleteBooks books = payment.allBooks();
         return !match.shouldBeDeclared()
                 && !match.reference().equals(refund.providerRefundId())
                 && books.refunds().stream().anyMatch(requested -> requested.state() != RefundState.SUCCEEDED);
@@ -372,7 +372,7 @@ final class EarlierRefundImporter {
     }
 
     private boolean wasDeclared(RefundJobsRecord job) {
-        PaymentBooks books = payment.allBooks();
+        CompleteBooks books = payment.allBooks();
         return books.unreversedOutflowsOf(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
     }
 

@@ -11,6 +11,7 @@ import dev.refundfence.engine.books.PaymentChange;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.OperatorActions;
@@ -349,7 +350,7 @@ public final class PaymentIntake {
         }
     }
 
-    private static void requireNothingPaid(PaymentBooks books) {
+    private static void requireNothingPaid(CompleteBooks books) {
         if (books.hasSendThatMayHavePaid()) {
             throw conflict("a refund of this payment was sent, so only captured_minor can be corrected. If the provider"
                     + " declined the refund, retry this correction once the refund has failed. Otherwise, register the"
@@ -365,7 +366,7 @@ public final class PaymentIntake {
      * <p>Also rejects a change of provider, account or currency while a refund is open, because the refund's row stores those values. The
      * same applies once the provider has accepted a send, because a late report about that send must still match the payment.
      */
-    private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment previous, Payment corrected) {
+    private static void requireCorrectionLosesNoRecord(CompleteBooks books, Payment previous, Payment corrected) {
         if (!previous.providerRef().equals(corrected.providerRef())
                 && books.outflows().stream()
                         .filter(Outflow::lowersBalance)

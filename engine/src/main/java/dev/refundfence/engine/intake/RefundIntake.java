@@ -379,7 +379,8 @@ public final class RefundIntake {
      */
     private boolean needsApproval(PaymentsRecord payment, long amountMinor, LongSupplier withoutApproval) {
         long room = approvalAbove.getOrDefault(payment.getCurrency(), 0L) - amountMinor;
-        boolean surelyFits = payment.getPlain() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
+        boolean surelyFits =
+                payment.getOnlyOrdinaryRefunds() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
         return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
     }
 
@@ -430,7 +431,7 @@ public final class RefundIntake {
         // those 55.00 keeps its key free, and fits once the first refund is cancelled.
         return new ProvisionalDeductions(
                 books.exceedsProviderLimit()
-                        ? books.reservedUnsentMinor()
+                        ? books.requireComplete().reservedUnsentMinor()
                         : PaymentTables.sumAwaitingApprovalMinor(sql, payment),
                 books.balance().reported() + Disputes.openChargebacksMinor(sql, payment, books));
     }

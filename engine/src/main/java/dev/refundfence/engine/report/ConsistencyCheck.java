@@ -7,7 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
@@ -41,7 +41,8 @@ public record ConsistencyCheck(Transactions transactions) {
     /**
      * An inconsistency in our records.
      *
-     * @param what a balance column, {@code plain}, {@code outflows}, {@code number of missing or outdated cases} or {@code number of payments}
+     * @param what a balance column, {@code only_ordinary_refunds}, {@code outflows}, {@code number of missing or outdated cases} or
+     *     {@code number of payments}
      * @param where the payment or refund, with its caller
      * @param recomputed the value that follows from the other rows: an amount in minor units, or a count
      */
@@ -75,7 +76,7 @@ public record ConsistencyCheck(Transactions transactions) {
                     .limit(PAYMENTS_PER_PAGE)
                     .fetch();
             page.intoGroups(PAYMENTS.CALLER).forEach((caller, payments) -> {
-                Map<String, PaymentBooks> books = PaymentTables.readBooks(sql, caller, payments);
+                Map<String, CompleteBooks> books = PaymentTables.readBooks(sql, caller, payments);
                 Map<String, List<CasesRecord>> cases = sql.fetch(
                                 CASES, CASES.CALLER.eq(caller), CASES.PAYMENT_ID.in(books.keySet()))
                         .intoGroups(CASES.PAYMENT_ID, row -> row);
@@ -89,7 +90,7 @@ public record ConsistencyCheck(Transactions transactions) {
         });
     }
 
-    private static List<Inconsistency> compare(PaymentsRecord stored, PaymentBooks books, List<CasesRecord> cases) {
+    private static List<Inconsistency> compare(PaymentsRecord stored, CompleteBooks books, List<CasesRecord> cases) {
         String where = "payment " + stored.getCaller() + "/" + stored.getPaymentId();
         PaymentsRecord recomputed = stored.original();
         PaymentTables.setBalance(recomputed, books);
@@ -103,11 +104,11 @@ public record ConsistencyCheck(Transactions transactions) {
                         stored.get(sum).longValue()));
             }
         }
-        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most of the
+        // This flag says that only the caller's own, trouble-free refunds took money, so that most of the
         // payment's refunds need not be loaded before a send. Wrongly set, it hides refunds from the checks for double
         // payments. Wrongly unset, it only slows a send, and is not reported.
-        if (stored.getPlain() && !recomputed.getPlain()) {
-            found.add(new Inconsistency("plain", where, 0, 1));
+        if (stored.getOnlyOrdinaryRefunds() && !recomputed.getOnlyOrdinaryRefunds()) {
+            found.add(new Inconsistency("only_ordinary_refunds", where, 0, 1));
         }
         Set<String> expectedCases = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
         Set<String> storedCases = cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet());

@@ -11,8 +11,8 @@ import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
@@ -87,11 +87,11 @@ final class DecisionFactsReader {
         }
         Map<String, PaymentsRecord> payments = new HashMap<>();
         found.values().forEach(rows -> payments.put(rows.payment().getPaymentId(), rows.payment()));
-        Map<String, PaymentBooks> books = PaymentTables.readBooks(sql, caller.value(), List.copyOf(payments.values()));
+        Map<String, CompleteBooks> books = PaymentTables.readBooks(sql, caller.value(), List.copyOf(payments.values()));
         var related = new RelatedRows(sql, List.copyOf(found.values()));
         Map<Subject, DecisionFacts> facts = new HashMap<>();
         found.forEach((subject, rows) -> {
-            PaymentBooks own = Objects.requireNonNull(books.get(rows.payment().getPaymentId()));
+            CompleteBooks own = Objects.requireNonNull(books.get(rows.payment().getPaymentId()));
             facts.put(subject, new DecisionFactsReader(rows).toFacts(own, related));
         });
         Map<Subject, Details> suggested = new HashMap<>();
@@ -158,7 +158,7 @@ final class DecisionFactsReader {
         return found;
     }
 
-    private DecisionFacts toFacts(PaymentBooks books, RelatedRows related) {
+    private DecisionFacts toFacts(CompleteBooks books, RelatedRows related) {
         RefundHistory job = rows.job();
         List<DisputeReportsRecord> disputeReports = related.disputeReports(payment);
         return new DecisionFacts(
@@ -247,7 +247,7 @@ final class DecisionFactsReader {
                 .toList();
     }
 
-    private RefundUnderReview toRefund(RefundHistory history, PaymentBooks books, RelatedRows related) {
+    private RefundUnderReview toRefund(RefundHistory history, CompleteBooks books, RelatedRows related) {
         RefundJobsRecord row = history.row();
         return new RefundUnderReview(
                 row.getId(),

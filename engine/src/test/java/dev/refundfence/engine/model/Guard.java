@@ -107,7 +107,8 @@ enum Guard {
      * A cancellation is rejected while the refund has unread evidence. Without this guard: A cancelled refund keeps unread evidence that
      * no claim will read.
      */
-    NO_CANCEL_OVER_UNREAD(Violation.STUCK, one(REPLAYS, Fault.HINT, Fault.CANCEL).withClaims(1)),
+    NO_CANCEL_OVER_UNREAD(
+            Violation.STUCK, one(REPLAYS, Fault.HINT, Fault.CANCEL).withClaims(1)),
     /**
      * Relevant evidence moves a refund from review to {@code ready}, in the transaction that stores it. Without this guard: A proof of
      * success stays unread while the refund waits in review.
@@ -138,7 +139,8 @@ enum Guard {
      * After a temporary rejection, the key's age is ignored only if every send that may have arrived was rejected. Without this guard: One
      * send is rejected, the second is executed but its response is lost, and a third goes out after the key is forgotten.
      */
-    EVERY_SEND_WAS_REJECTED(Violation.MONEY_TWICE, one(EXECUTES_FAILED_AGAIN, Fault.LOST_RESPONSE, Fault.REJECT, Fault.FORGET)),
+    EVERY_SEND_WAS_REJECTED(
+            Violation.MONEY_TWICE, one(EXECUTES_FAILED_AGAIN, Fault.LOST_RESPONSE, Fault.REJECT, Fault.FORGET)),
     /**
      * If the provider stores rejections under the key, no rejection counts as temporary. Without this guard: A send after the key has
      * expired is executed but its response is lost, and the old rejection fails the refund.
@@ -163,7 +165,9 @@ enum Guard {
      * An operator cannot end a refund as unpaid, or send it again, while an outflow counts for it. Without this guard: An operator finds
      * nothing at the provider, and releases a refund that the provider has accepted.
      */
-    NO_RELEASE_OVER_OUTFLOW(Violation.RELEASED_OVER_PROOF, one(REPLAYS, Fault.HIDE, Fault.PENDING, Fault.OPERATOR).withClaims(1)),
+    NO_RELEASE_OVER_OUTFLOW(
+            Violation.RELEASED_OVER_PROOF,
+            one(REPLAYS, Fault.HIDE, Fault.PENDING, Fault.OPERATOR).withClaims(1)),
     /**
      * An operator's resolution is fenced on the state, the attempt and the evidence that the operator saw. Without this guard: An operator
      * decides on a refund that has changed since the page was read.
@@ -231,7 +235,8 @@ enum Guard {
      * A claim that ran early because of a proof keeps the existing {@code not_before}. Why it is kept: A proof that does not close the
      * refund does not cancel the Retry-After.
      */
-    RETRY_AFTER_IS_KEPT(Violation.RETRY_AFTER_FORGOTTEN, one(EXECUTES_FAILED_AGAIN, Fault.THROTTLE, Fault.RETURN, Fault.WEBHOOK)),
+    RETRY_AFTER_IS_KEPT(
+            Violation.RETRY_AFTER_FORGOTTEN, one(EXECUTES_FAILED_AGAIN, Fault.THROTTLE, Fault.RETURN, Fault.WEBHOOK)),
     /**
      * Begin-call rejects when the claim is more than a few seconds old. Why it is kept: Calls that the rate limit counted long ago do not
      * go out in one burst.

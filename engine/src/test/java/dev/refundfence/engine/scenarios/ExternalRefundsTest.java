@@ -224,7 +224,7 @@ class ExternalRefundsTest {
         books.tell(provider.event(sent, Form.FULL));
 
         assertThat(store.rows.outflow(sent.id).getState()).isEqualTo(OutflowState.REPORTED);
-        assertThat(store.rows.paymentOf(first).getPlain()).isTrue();
+        assertThat(store.rows.paymentOf(first).getOnlyOrdinaryRefunds()).isTrue();
         books.turn(books.accept(2_000));
         books.turn(first);
         assertThat(store.rows.paymentOf(first).getRefundedMinor()).isEqualTo(5_000);

@@ -28,7 +28,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
         duringSend = () -> {};
 
         assertThat(books.lookUp()).as("a lookup or a read is planned").isFalse();
-        assertThat(store.rows.paymentOf(job).getPlain()).isTrue();
+        assertThat(store.rows.paymentOf(job).getOnlyOrdinaryRefunds()).isTrue();
         assertThat(turn(books.accept(2_000))).isEqualTo("succeeded");
     }
 

@@ -21,7 +21,7 @@ record CaseRules(PaymentBooks books) {
 
     List<Case> cases() {
         List<Case> cases = new ArrayList<>();
-        for (Refund refund : books.refunds()) {
+        for (Refund refund : books.loadedRefunds()) {
             CaseReason reason = closedRefundMismatch(refund);
             if (reason != null && reason != CaseReason.PAID_TWICE) {
                 // A stored digest is computed from this string. Changing how any part prints reopens accepted cases.
@@ -52,7 +52,7 @@ record CaseRules(PaymentBooks books) {
         }
 
         // If more money has left than was captured, the exceeds_captured case already covers the external money.
-        books.refunds().stream()
+        books.loadedRefunds().stream()
                 .filter(refund -> closedRefundMismatch(refund) == CaseReason.PAID_TWICE
                         || (excess <= 0 && mayBePaidTwice(refund)))
                 .max(Comparator.comparingLong(Refund::id))
@@ -89,7 +89,7 @@ record CaseRules(PaymentBooks books) {
                         .map(outflow -> outflow.id() + " " + outflow.status().proven())
                         .toList()
                 + " "
-                + books.refunds().stream()
+                + books.loadedRefunds().stream()
                         .filter(refund -> !refund.isOfShop() && refund.endedUnpaid())
                         .map(Refund::id)
                         .toList();

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * One payment's refunds and {@linkplain Outflow outflows}, and everything computed from them: the balance, the cases for operators and
  * possible duplicates ({@link DuplicateRule}). Immutable. Amounts are minor units of the payment's currency.
  *
- * <p>To load fewer rows, a payment {@linkplain #isPlain() with only ordinary refunds} may hold some of its refunds only as a sum. For
- * example, if 2,000 refunds of 1.00 have succeeded and one more is being sent, only the last one is loaded. The other 2,000.00 is in
- * {@link SummedRefunds}.
+ * <p>To load fewer rows, a payment {@linkplain #hasOnlyOrdinaryRefunds() with only ordinary refunds} may hold some of its refunds only as a
+ * sum. For example, if 2,000 refunds of 1.00 have succeeded and one more is being sent, only the last one is loaded. The other 2,000.00 is
+ * in {@link SummedRefunds}. Questions that need every refund are on {@link CompleteBooks}.
  */
-public final class PaymentBooks {
+public sealed class PaymentBooks permits CompleteBooks {
 
     /**
      * One refund request for the payment, and its outcome.
@@ -214,7 +214,7 @@ public final class PaymentBooks {
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
         return new PaymentBooks(
-                captured, providerLimit, duplicateThresholdPercent, refunds(), changed, summedRefunds, readState);
+                captured, providerLimit, duplicateThresholdPercent, loadedRefunds(), changed, summedRefunds, readState);
     }
 
     /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, minus the loaded refunds. */
@@ -222,7 +222,7 @@ public final class PaymentBooks {
         BalanceBreakdown own = balance();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
         return new PaymentBooks(
-                captured, providerLimit, duplicateThresholdPercent, refunds(), outflows, rest, readState);
+                captured, providerLimit, duplicateThresholdPercent, loadedRefunds(), outflows, rest, readState);
     }
 
     /**
@@ -250,8 +250,21 @@ public final class PaymentBooks {
         List<Outflow> others = outflows.stream()
                 .filter(outflow -> !(outflow.isManualPayoutOfRefund() && paysRefund(outflow, refund::equals)))
                 .toList();
-        return new PaymentBooks(captured, duplicateThresholdPercent, refunds(), others, summedRefunds, readState)
+        return new PaymentBooks(captured, duplicateThresholdPercent, loadedRefunds(), others, summedRefunds, readState)
                 .with(payout);
+    }
+
+    /**
+     * For code that accepts partly loaded books, but has a branch that only a payment with complete books can reach. For example, a payment
+     * with a {@link ProviderLimit} is always loaded completely. Elsewhere, declare a {@link CompleteBooks} parameter.
+     *
+     * @throws IllegalStateException unless these books were loaded as {@link CompleteBooks}
+     */
+    public CompleteBooks requireComplete() {
+        if (this instanceof CompleteBooks complete) {
+            return complete;
+        }
+        throw new IllegalStateException("expected all of the payment's refunds to be loaded");
     }
 
     public ReadState readState() {
@@ -266,6 +279,7 @@ public final class PaymentBooks {
         return summedRefunds;
     }
 
+    /** The loaded outflows. Those of the {@link SummedRefunds} are not among them. */
     public List<Outflow> outflows() {
         return outflows;
     }
@@ -275,11 +289,11 @@ public final class PaymentBooks {
         return Objects.requireNonNull(findRefund(id), "the refund does not belong to this payment");
     }
 
-    public Collection<Refund> refunds() {
+    Collection<Refund> loadedRefunds() {
         return refunds.values();
     }
 
-    /** The sum of all outflows that lower the balance. May exceed the captured amount. */
+    /** The sum of the {@linkplain #outflows loaded outflows} that lower the balance. May exceed the captured amount. */
     public long totalOutflowsMinor() {
         return sumCountedMinor(Outflow::lowersBalance);
     }
@@ -399,7 +413,7 @@ public final class PaymentBooks {
      * Whether the payment has only ordinary refunds: all are the shop's own single requests, each was paid exactly as it was sent, and
      * operators have nothing to resolve. The refunds of such a payment need not be checked against each other for duplicates.
      */
-    public boolean isPlain() {
+    public boolean hasOnlyOrdinaryRefunds() {
         return readState == ReadState.NOT_NEEDED
                 && providerLimit == null
                 && openRefunds().allMatch(Refund::isOfShop)
@@ -416,51 +430,14 @@ public final class PaymentBooks {
                 && cases().isEmpty();
     }
 
-    /**
-     * Whether nobody has requested a refund of this payment from us. Earlier refunds that the caller declared do not count. Requires all
-     * refunds to be loaded.
-     */
-    public boolean hasNoRefundRequestToUs() {
-        return refunds.values().stream().allMatch(this::isDeclaredEarlierRefund);
-    }
-
-    /**
-     * Whether any of our sends is still open, was paid, or may have been paid. False if the provider declined every send, those refunds
-     * have finished, and no report contradicts that. Requires all refunds to be loaded.
-     */
-    public boolean hasSendThatMayHavePaid() {
-        return sentRefunds()
-                .anyMatch(refund -> readState != ReadState.NOT_NEEDED
-                        || !refund.hasFinishedAsDeclined(outflows.stream()
-                                .filter(outflow -> Objects.equals(outflow.paysRefundId(), refund.id()))
-                                .toList()));
-    }
-
-    /** Whether the provider may have accepted any of our sends, even if that refund failed later. Requires all refunds to be loaded. */
-    public boolean mayProviderHaveAcceptedAnySend() {
-        return sentRefunds().anyMatch(refund -> !refund.noSendExecuted());
-    }
-
     /** Whether the outflow belongs to a refund that we have sent. */
     public boolean isOfSentRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null && refund.sent();
     }
 
-    private Stream<Refund> sentRefunds() {
-        return refunds.values().stream().filter(refund -> refund.sent() && !isDeclaredEarlierRefund(refund));
-    }
-
     boolean isDeclaredEarlierRefund(Refund refund) {
         return unreversedOutflowsOf(refund).stream().anyMatch(Outflow::isHistory);
-    }
-
-    /** The amount reserved by open refunds that were never sent. Requires all refunds to be loaded. */
-    public long reservedUnsentMinor() {
-        return openRefunds()
-                .filter(refund -> !refund.sent())
-                .mapToLong(refund -> remainingReservation(refund, Outflow::lowersBalance))
-                .sum();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.intake.rules;
 
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
@@ -35,7 +36,7 @@ public record SingleOperatorAllowance(long perPaymentMinor, long leftTodayMinor,
      * @param books the payment's books, with all refunds loaded
      * @param operationKey the refund that would be requested or decided; null for any new refund, or for a decision about the payment
      */
-    public long leftMinor(PaymentBooks books, @Nullable String operationKey) {
+    public long leftMinor(CompleteBooks books, @Nullable String operationKey) {
         long ofPaymentDecisions = acts.stream()
                 .filter(act -> act.operationKey() == null)
                 .mapToLong(Act::amountMinor)

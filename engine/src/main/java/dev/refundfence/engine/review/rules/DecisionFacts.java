@@ -2,6 +2,7 @@ package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DecisionFacts(
         PaymentUnderReview payment,
-        PaymentBooks books,
+        CompleteBooks books,
         List<Case> cases,
         DisputeState disputes,
         ChangeMarks changeMarks,

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.review.rules;
 
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.review.rules.ResolutionResult.Obstacle;
@@ -26,7 +27,7 @@ public final class MoveRules {
     public record Facts(boolean isVisible, boolean isIdTaken) {}
 
     /** Whether no refund was sent or paid, and all money that has left the payment is known from its provider. */
-    static boolean isNothingSent(PaymentBooks books) {
+    static boolean isNothingSent(CompleteBooks books) {
         return books.refunds().stream().noneMatch(PaymentBooks.Refund::sent)
                 && books.outflows().stream().noneMatch(MoveRules::tiesPaymentToCaller);
     }
@@ -36,7 +37,7 @@ public final class MoveRules {
                 || (outflow.lowersBalance() && outflow.source().isOnlyInOurRecords());
     }
 
-    static @Nullable Rejected rejectionIfRefundIsOpen(PaymentBooks books) {
+    static @Nullable Rejected rejectionIfRefundIsOpen(CompleteBooks books) {
         return books.refunds().stream()
                 .filter(refund -> !refund.state().isClosed())
                 .findFirst()

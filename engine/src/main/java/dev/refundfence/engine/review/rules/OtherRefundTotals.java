@@ -1,6 +1,7 @@
 package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.refund.RefundState;
@@ -17,7 +18,7 @@ public record OtherRefundTotals(long externalMinor, long refundsMinor) {
 
     public static final OtherRefundTotals NONE = new OtherRefundTotals(0, 0);
 
-    static OtherRefundTotals of(PaymentBooks books, PaymentBooks.Refund own, long externalMinor) {
+    static OtherRefundTotals of(CompleteBooks books, PaymentBooks.Refund own, long externalMinor) {
         List<PaymentBooks.Refund> others = paidOrUnfinishedRefunds(books).stream()
                 .filter(other -> other.id() != own.id())
                 .toList();
@@ -27,7 +28,7 @@ public record OtherRefundTotals(long externalMinor, long refundsMinor) {
     }
 
     /** The succeeded and open refunds, and those that we ended as unpaid but that the provider seems to have paid after all. */
-    public static List<PaymentBooks.Refund> paidOrUnfinishedRefunds(PaymentBooks books) {
+    public static List<PaymentBooks.Refund> paidOrUnfinishedRefunds(CompleteBooks books) {
         return books.refunds().stream()
                 .filter(refund -> refund.state() == RefundState.SUCCEEDED
                         || !refund.state().isClosed()

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.books.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.OutflowKind;
@@ -49,12 +50,22 @@ class PaymentBooksTest {
     void unverified_report_keeps_fast_path_only_while_refund_is_open() {
         Money amount = new Money(3_000, "EUR");
 
-        assertThat(isPlainAfterHint(amount, RefundState.RUNNING, null)).isTrue();
-        assertThat(isPlainAfterHint(amount, RefundState.SUCCEEDED, new PaymentBooks.RecordedPayout("re-1", amount)))
+        assertThat(isOrdinaryAfterHint(amount, RefundState.RUNNING, null)).isTrue();
+        assertThat(isOrdinaryAfterHint(amount, RefundState.SUCCEEDED, new PaymentBooks.RecordedPayout("re-1", amount)))
                 .isFalse();
     }
 
-    private static boolean isPlainAfterHint(
+    @Test
+    void summed_books_are_not_complete() {
+        var all = new CompleteBooks(
+                new Money(10_000, "EUR"), null, 50, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED);
+        PaymentBooks summed = all.withStoredBalance(0, 3_000);
+
+        assertThat(all.requireComplete()).isSameAs(all);
+        assertThatIllegalStateException().isThrownBy(summed::requireComplete);
+    }
+
+    private static boolean isOrdinaryAfterHint(
             Money amount, RefundState state, PaymentBooks.RecordedPayout recordedPayout) {
         Instant now = Instant.EPOCH;
         var refund = new PaymentBooks.Refund(
@@ -93,6 +104,6 @@ class PaymentBooksTest {
                         List.of(outflow),
                         PaymentBooks.SummedRefunds.NONE,
                         PaymentBooks.ReadState.NOT_NEEDED)
-                .isPlain();
+                .hasOnlyOrdinaryRefunds();
     }
 }
