@@ -354,7 +354,7 @@ public final class RefundIntake {
         // those 55.00 keeps its key free, and fits once the first refund is cancelled.
         return new ProvisionalDeductions(
                 books.exceedsProviderLimit()
-                        ? books.reservedUnsentMinor()
+                        ? books.requireComplete().reservedUnsentMinor()
                         : PaymentTables.sumAwaitingApprovalMinor(sql, payment),
                 books.balance().reported() + Disputes.openChargebacksMinor(sql, payment, books));
     }

@@ -183,7 +183,7 @@ record RefundWriter(
 
     boolean exceedsApprovalThreshold(PaymentsRecord payment, long amountMinor, LongSupplier withoutApprovalMinor) {
         var earlier = new ApprovalRules.EarlierRefunds(
-                payment.getPlain(), payment.getReservedMinor() + payment.getRefundedMinor(), withoutApprovalMinor);
+                payment.getOnlyOrdinaryRefunds(), payment.getReservedMinor() + payment.getRefundedMinor(), withoutApprovalMinor);
         return approvals.exceedsThreshold(payment.getCurrency(), amountMinor, earlier);
     }
 
