@@ -1,5 +1,6 @@
 package dev.refundfence.engine;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -129,7 +130,7 @@ enum Operation {
 
     private static PreparedCall claimOf(StoreFixture store, long job) {
         UUID claimId = UUID.randomUUID();
-        return new PreparedCall(job, fixture -> fixture.claims.claim(store.rows.key(job), claimId, null));
+        return new PreparedCall(job, fixture -> fixture.claims.claim(store.rows.key(job), claimId, UNLIMITED));
     }
 
     private static PreparedCall beginCall(StoreFixture store) {

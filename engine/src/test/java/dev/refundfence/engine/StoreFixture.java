@@ -1,5 +1,7 @@
 package dev.refundfence.engine;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -295,7 +297,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public ClaimResult claim(long jobId, UUID claimId) {
-        return claims.claim(rows.key(jobId), claimId, null);
+        return claims.claim(rows.key(jobId), claimId, UNLIMITED);
     }
 
     /** Claims the refund, and returns the fence. The first claim of a refund is for a send. */

@@ -1,7 +1,7 @@
 package dev.refundfence.app.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.OpenRefunds;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
@@ -44,7 +44,7 @@ final class WaitingRuns {
     // A run that has not waited yet shows none of these.
     private static final Set<String> WAITING_STATES = Set.of("ready", "running", "manual_review");
 
-    private final Claims claims;
+    private final OpenRefunds refunds;
     private final WorkflowClient client;
     private final int pageSize;
     private volatile ByteString nextPage = ByteString.EMPTY;
@@ -52,12 +52,12 @@ final class WaitingRuns {
     private volatile Instant terminatedSince = Instant.now().minus(Duration.ofDays(1));
 
     @Autowired
-    WaitingRuns(Claims claims, WorkflowClient client) {
-        this(claims, client, PAGE_SIZE);
+    WaitingRuns(OpenRefunds refunds, WorkflowClient client) {
+        this(refunds, client, PAGE_SIZE);
     }
 
-    WaitingRuns(Claims claims, WorkflowClient client, int pageSize) {
-        this.claims = claims;
+    WaitingRuns(OpenRefunds refunds, WorkflowClient client, int pageSize) {
+        this.refunds = refunds;
         this.client = client;
         this.pageSize = pageSize;
     }
@@ -73,7 +73,7 @@ final class WaitingRuns {
             client.listExecutions(query)
                     .flatMap(run -> WorkflowIds.keyOf(run.getExecution().getWorkflowId()).stream())
                     .distinct()
-                    .map(claims::findOpen)
+                    .map(refunds::findOpen)
                     .flatMap(Optional::stream)
                     .forEach(this::startIfMissing);
             terminatedSince = started.minus(LISTING_OVERLAP);
@@ -141,7 +141,7 @@ final class WaitingRuns {
             if (waits
                     && shown != null
                     && WorkflowIds.keyOf(id)
-                            .map(claims::statusIfIdle)
+                            .map(refunds::statusIfIdle)
                             .filter(refund -> !shown.equals(refund.waitsFor()))
                             .isPresent()) {
                 run.signal("wake");

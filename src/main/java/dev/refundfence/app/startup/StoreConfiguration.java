@@ -29,6 +29,7 @@ import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.OpenRefunds;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.WebhookInbox;
@@ -185,6 +186,11 @@ public class StoreConfiguration {
                 transactions,
                 new Claims.Holder(workerName(), name -> providers.claimDuration(name, properties.lease())),
                 accountByProvider(providers));
+    }
+
+    @Bean
+    OpenRefunds openRefunds(Transactions transactions) {
+        return new OpenRefunds(transactions);
     }
 
     @Bean

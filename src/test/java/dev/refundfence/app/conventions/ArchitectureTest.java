@@ -66,6 +66,7 @@ class ArchitectureTest {
             "fence.Jobs",
             "fence.LockedRefund",
             "fence.RefundHistory",
+            "fence.RefundSchedule",
             "fence.Transitions",
             "dispatch.WorkQueue");
 

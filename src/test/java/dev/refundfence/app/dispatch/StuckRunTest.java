@@ -89,7 +89,7 @@ class StuckRunTest {
         newestRun().cancel();
         scene.change(job, ADMISSION_RAN_OUT);
 
-        dispatchUntil(() -> scene.claims.findOpen(key).isEmpty(), clientThatDescribes(asked -> asked));
+        dispatchUntil(() -> scene.openRefunds.findOpen(key).isEmpty(), clientThatDescribes(asked -> asked));
 
         assertThat(SharedTables.SQL
                         .sql("SELECT state FROM refund_jobs")

@@ -1,5 +1,6 @@
 package dev.refundfence.app.dispatch;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
@@ -188,7 +189,7 @@ class TimerBurstIT {
                 stripe.setInitialStatus(refund.paymentId(), "pending");
                 intake.accept(refund);
                 Fence fence =
-                        claims.claim(refund.key(), UUID.randomUUID(), null).fence();
+                        claims.claim(refund.key(), UUID.randomUUID(), UNLIMITED).fence();
                 steps.write(fence, steps.call(fence, NextAction.SEND).verdict());
             });
         }

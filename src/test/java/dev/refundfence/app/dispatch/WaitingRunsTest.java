@@ -31,7 +31,7 @@ class WaitingRunsTest {
 
     private final RefundScene scene = new RefundScene();
     private final List<Long> jobs = List.of(scene.accepted(), scene.accepted());
-    private final WaitingRuns waitingRuns = new WaitingRuns(scene.claims, temporal.client(), 1);
+    private final WaitingRuns waitingRuns = new WaitingRuns(scene.openRefunds, temporal.client(), 1);
 
     @BeforeAll
     static void connect() {

@@ -1,5 +1,6 @@
 package dev.refundfence.app.intake;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
@@ -389,7 +390,10 @@ class IntakeTest {
         Transactions transactions = fixture.bean("transactions", Transactions.class);
         Duration lease = Duration.ofSeconds(20);
         Fence fence = new Claims(transactions, new Claims.Holder("worker", any -> lease), provider -> "default")
-                .claim(new RefundKey(new Caller(IntakeFixture.SHOP), new OperationKey(name)), UUID.randomUUID(), null)
+                .claim(
+                        new RefundKey(new Caller(IntakeFixture.SHOP), new OperationKey(name)),
+                        UUID.randomUUID(),
+                        UNLIMITED)
                 .fence();
         Response held = shop.post("/v1/refunds/" + name + "/cancel", null, "");
         assertThat(held.brief()).isEqualTo("409 in_progress");

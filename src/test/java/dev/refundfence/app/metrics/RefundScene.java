@@ -1,5 +1,7 @@
 package dev.refundfence.app.metrics;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.startup.SharedTables;
@@ -21,6 +23,7 @@ import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.OpenRefunds;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookups;
@@ -76,6 +79,7 @@ public final class RefundScene {
             Duration.ofHours(1),
             () -> true);
     public final Claims claims = new Claims(transactions, HOLDER, provider -> "default");
+    public final OpenRefunds openRefunds = new OpenRefunds(transactions);
 
     /** Begins with empty tables. */
     public RefundScene() {
@@ -130,7 +134,7 @@ public final class RefundScene {
     }
 
     ClaimResult claim(long jobId) {
-        return claims.claim(key(jobId), UUID.randomUUID(), null);
+        return claims.claim(key(jobId), UUID.randomUUID(), UNLIMITED);
     }
 
     public Fence claimed(long jobId) {

@@ -3,7 +3,7 @@ package dev.refundfence.app.support;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.RefundSchedule;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Waits;
 import java.time.Duration;
@@ -113,7 +113,7 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
     private boolean shift(DSLContext sql, Duration by, Predicate<String> columns) {
         // A workflow's timer cannot be moved, so the dispatcher must wake the workflow at the new due time.
         sql.execute("UPDATE refund_jobs SET wake_at = NULL WHERE %s AND wake_at = next_run_at + INTERVAL %d SECOND"
-                .formatted(ofPayment(), LockedRefund.WORKFLOW_HEAD_START.toSeconds()));
+                .formatted(ofPayment(), RefundSchedule.WORKFLOW_HEAD_START.toSeconds()));
         conditions().forEach((table, where) -> shift(sql, table, where, by, columns));
         return true;
     }

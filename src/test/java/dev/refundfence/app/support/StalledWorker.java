@@ -1,5 +1,6 @@
 package dev.refundfence.app.support;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
@@ -22,7 +23,7 @@ public record StalledWorker(RefundIntake intake, Claims claims) {
         RefundKey key = new RefundKey(new Caller(caller), new OperationKey(operationKey));
         try (HeldStep workflow = HeldStep.of(caller, operationKey, "claim")) {
             intake.accept(new ValidRefundRequest(key, payment, amount, ValidRefundRequest.Extras.NONE));
-            var answer = claims.claim(key, UUID.randomUUID(), null);
+            var answer = claims.claim(key, UUID.randomUUID(), UNLIMITED);
             assertThat(answer.fence()).as("%s", answer).isNotNull();
             return answer.fence();
         }

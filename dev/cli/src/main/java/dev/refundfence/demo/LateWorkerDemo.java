@@ -1,5 +1,7 @@
 package dev.refundfence.demo;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.core.Caller;
@@ -93,7 +95,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 request -> {});
         intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
-        ClaimResult claim = claims.claim(key, UUID.randomUUID(), null);
+        ClaimResult claim = claims.claim(key, UUID.randomUUID(), UNLIMITED);
         Fence fence = Objects.requireNonNull(claim.fence());
         FencedCalls.PreparedRead prepared = Objects.requireNonNull(calls.prepareRead(fence));
         PaymentRead read = provider.readPayment(prepared.query(), List::of).read();

@@ -1,5 +1,6 @@
 package dev.refundfence.simulator;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.core.Caller;
@@ -26,8 +27,8 @@ import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.RefundSchedule;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
@@ -563,7 +564,7 @@ class Product {
             wakes = seen != null
                     && seen.timer() != null
                     && seen.timer().isBefore(row.at().plusSeconds(1))
-                    && !row.dispatchAt().isAfter(row.at().plus(LockedRefund.WORKFLOW_HEAD_START));
+                    && !row.dispatchAt().isAfter(row.at().plus(RefundSchedule.WORKFLOW_HEAD_START));
         } else {
             wakes = true;
         }
@@ -586,7 +587,7 @@ class Product {
      */
     boolean work(Request request, boolean cancelIsPending, Consumer<String> reached) {
         tick();
-        ClaimResult answer = claims.claim(key(request), UUID.randomUUID(), null);
+        ClaimResult answer = claims.claim(key(request), UUID.randomUUID(), UNLIMITED);
         workflowSees(answer.refund());
         if (answer.fence() == null) {
             return false;

@@ -16,7 +16,9 @@ import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.RefundSchedule;
 import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.provider.ProviderContract;
@@ -430,12 +432,7 @@ public final class Admissions implements Claims.RateLimiter {
                             .add(refund.jobId());
                 }
             }
-            byPermits.forEach((permits, ids) -> sql.update(REFUND_JOBS)
-                    .set(REFUND_JOBS.LANE, Lane.ADMITTED)
-                    .set(REFUND_JOBS.WAKE_AT, DatabaseClock.nowPlus(admissionTimeout))
-                    .set(REFUND_JOBS.PERMITS, permits)
-                    .where(REFUND_JOBS.ID.in(ids))
-                    .execute());
+            byPermits.forEach((permits, ids) -> RefundSchedule.admit(sql, ids, permits, admissionTimeout));
         }
 
         /** The work that a round admits. It is taken from the queues in turn, for as long as the limits leave room. */
@@ -656,16 +653,19 @@ public final class Admissions implements Claims.RateLimiter {
     public @Nullable Permits tryAdmitNewRefund(RefundJobsRecord row, boolean hasEarlierRefunds) {
         Permits permits = tryToTakePermits(row, row.getLane(), hasEarlierRefunds);
         if (permits != null) {
-            row.setLane(Lane.ADMITTED);
-            row.setWakeAt(row.getCreatedAt().plus(admissionTimeout));
-            row.setPermits(permits.count());
+            RefundSchedule.admitNewRefund(row, permits, admissionTimeout);
         }
         return permits;
     }
 
     @Override
-    public @Nullable Permits tryToSkipQueue(RefundJobsRecord refund, boolean paymentHasRefunds) {
-        return tryToTakePermits(refund, refund.getLane(), paymentHasRefunds);
+    public @Nullable Permits tryToSkipQueue(RefundJobsRecord refund, PaymentsRecord payment) {
+        if (payment.getReservedMinor() > refund.getAmountMinor()) {
+            // The payment has another open refund. Only a round can limit how many of a payment's refunds run
+            // concurrently.
+            return null;
+        }
+        return tryToTakePermits(refund, refund.getLane(), payment.getRefundedMinor() + payment.getExternalMinor() > 0);
     }
 
     private @Nullable Permits tryToTakePermits(RefundJobsRecord row, Lane lane, boolean paymentHasRefunds) {

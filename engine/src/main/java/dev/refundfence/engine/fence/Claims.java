@@ -2,12 +2,11 @@ package dev.refundfence.engine.fence;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.RefundSchedule.Admission;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
@@ -17,20 +16,17 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Grants claims. A claim is one worker's exclusive right to make one provider call for a refund and to write the result.
- * {@link #findRejection} lists the checks.
+ * {@link #findRejection} lists the checks. {@link RefundSchedule} decides when a rejected refund is tried again.
  *
  * <p>After a {@link CommitUnknownException}, repeat the claim with the same claim ID. Thread-safe.
  */
@@ -40,13 +36,6 @@ public final class Claims {
      * at the same provider claims it, so that the refund eventually reaches manual review.
      */
     public static final Duration MAX_WAIT_FOR_ACCOUNT = Duration.ofHours(1);
-
-    private static final Duration DELAY_AFTER_UNUSED_ADMISSION = Duration.ofSeconds(1);
-
-    // Just before and after a refund changes, its workflow is probably running a workflow task. If a signal arrives
-    // during a run's last task, Temporal fails that task. Its steps, such as the lookup that found the refund, are then
-    // missing from the workflow's history. So a refund does not count as idle during this time.
-    private static final Duration IDLE_AFTER = Duration.ofSeconds(3);
 
     private final Transactions transactions;
     private final Holder holder;
@@ -62,6 +51,22 @@ public final class Claims {
 
     /** What a claim needs from the dispatcher, which admits refunds within their provider's rate limit. Thread-safe. */
     public interface RateLimiter {
+        /** Lets every due refund skip the queue. For the demo and tests, which claim refunds without a dispatcher. */
+        RateLimiter UNLIMITED = new RateLimiter() {
+            @Override
+            public boolean isClosed() {
+                return false;
+            }
+
+            @Override
+            public Permits tryToSkipQueue(RefundJobsRecord refund, PaymentsRecord payment) {
+                return new Permits(refund.getProvider(), refund.getPermits());
+            }
+
+            @Override
+            public void returnPermits(Permits permits) {}
+        };
+
         /** Whether this instance is stopping, so that its workers must leave refunds to other instances. */
         boolean isClosed();
 
@@ -71,7 +76,7 @@ public final class Claims {
          * @return the permits, which must be returned if the transaction does not commit; null if the refund must queue
          */
         @Nullable
-        Permits tryToSkipQueue(RefundJobsRecord refund, boolean paymentHasRefunds);
+        Permits tryToSkipQueue(RefundJobsRecord refund, PaymentsRecord payment);
 
         /** Returns the permits of a rejected claim to the rate limit. */
         void returnPermits(Permits permits);
@@ -90,9 +95,8 @@ public final class Claims {
      * until that claim ends.
      *
      * @param claimId a random ID, which the workflow generates before it claims
-     * @param admissions null to bypass the dispatcher and its rate limit, which only the demo and tests do
      */
-    public ClaimResult claim(RefundKey key, UUID claimId, @Nullable RateLimiter admissions) {
+    public ClaimResult claim(RefundKey key, UUID claimId, RateLimiter limiter) {
         ClaimResult claimResult = transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
             if (refund == null) {
@@ -101,59 +105,78 @@ public final class Claims {
             if (claimId.toString().equals(refund.row.getClaimId())) {
                 return TransactionResult.rollBack(claimed(refund));
             }
-            return claim(refund, claimId, admissions);
+            return claim(refund, claimId, limiter);
         });
         transactions.report(new MetricEvent.ClaimRequested(claimResult));
-        if (admissions != null && claimResult.fence() == null && claimResult.permits() != null) {
-            admissions.returnPermits(claimResult.permits());
+        if (claimResult.fence() == null && claimResult.permits() != null) {
+            limiter.returnPermits(claimResult.permits());
         }
         return claimResult;
     }
 
-    private TransactionResult<ClaimResult> claim(LockedRefund refund, UUID claimId, @Nullable RateLimiter admissions) {
+    private TransactionResult<ClaimResult> claim(LockedRefund refund, UUID claimId, RateLimiter limiter) {
         if (mustLeaveToConfiguredWorker(refund)) {
             // This process is not configured for the refund's merchant account. When the admission expires, the
             // dispatcher restarts the workflow, which may then reach a worker that is.
             RefundStatus paused = paused(refund.status(), StopReason.WRONG_ACCOUNT, StopReason.WRONG_ACCOUNT.word());
             return TransactionResult.rollBack(new ClaimResult(Status.PAUSED, paused, null, null));
         }
-        boolean wasAdmitted = refund.isAdmitted();
-        boolean hasAdmission = wasAdmitted && refund.row.getWakeAt().isAfter(refund.now());
-        refund.acknowledgeWakeUp();
-        boolean changed = DataLossReview.startInsteadOfSend(refund) || Holds.setOrLift(refund);
+        Admission admission = RefundSchedule.acknowledgeWakeUp(refund);
+        SavedChange change = applyReviewOrHold(refund);
+
         ClaimResult rejection = findRejection(refund, claimId);
-        if (rejection == null) {
-            if (admissions == null
-                    || (!admissions.isClosed() && (hasAdmission || tryToSkipQueue(refund, admissions)))) {
-                return TransactionResult.commit(grant(refund, claimId));
-            }
-            RefundStatus status = refund.status();
-            rejection = rejected(Status.QUEUED, refund, status.waitingFor(RefundStatus.QUEUE, status.reason()));
+        if (rejection != null) {
+            return reject(refund, change, rejection);
         }
-        if (wasAdmitted && rejection.result() == Status.QUEUED) {
-            // The admission has expired, or this instance is stopping. Without a delay, the dispatcher would keep
-            // handing the refund to this same worker.
-            refund.row.setWakeAt(refund.now().plus(DELAY_AFTER_UNUSED_ADMISSION));
+        if (tryToTakePermits(refund, admission, limiter)) {
+            return TransactionResult.commit(grant(refund, claimId));
         }
-        return changed || refund.saveWakeUpIfChanged()
-                ? TransactionResult.commit(rejection)
-                : TransactionResult.rollBack(rejection);
+        if (admission != Admission.NONE) {
+            RefundSchedule.delayAfterUnusedAdmission(refund);
+        }
+        RefundStatus status = refund.status();
+        RefundStatus queued = status.waitingFor(RefundStatus.QUEUE, status.reason());
+        return reject(refund, change, rejected(Status.QUEUED, refund, queued));
     }
 
-    private static boolean tryToSkipQueue(LockedRefund refund, RateLimiter admissions) {
-        PaymentsRecord payment = refund.payment.row();
-        if (payment.getReservedMinor() > refund.row.getAmountMinor()) {
-            // The payment has another open refund. Only the dispatcher can limit how many of a payment's refunds run
-            // concurrently.
+    /** What {@link #applyReviewOrHold} has written. A change must be committed even if the claim is rejected. */
+    private enum SavedChange {
+        NONE,
+        MOVED_TO_REVIEW,
+        HOLD_SET_OR_LIFTED
+    }
+
+    private static SavedChange applyReviewOrHold(LockedRefund refund) {
+        if (DataLossReview.startInsteadOfSend(refund)) {
+            return SavedChange.MOVED_TO_REVIEW;
+        }
+        return Holds.setOrLift(refund) ? SavedChange.HOLD_SET_OR_LIFTED : SavedChange.NONE;
+    }
+
+    private static TransactionResult<ClaimResult> reject(
+            LockedRefund refund, SavedChange change, ClaimResult rejection) {
+        if (change != SavedChange.NONE) {
+            // The acknowledged wake-up was saved together with the change.
+            return TransactionResult.commit(rejection);
+        }
+        boolean wakeUpSaved = RefundSchedule.saveWakeUpIfChanged(refund);
+        return wakeUpSaved ? TransactionResult.commit(rejection) : TransactionResult.rollBack(rejection);
+    }
+
+    /** Uses the permits of a valid admission, or else asks the rate limiter for free ones. Returns false if the refund must queue. */
+    private static boolean tryToTakePermits(LockedRefund refund, Admission admission, RateLimiter limiter) {
+        if (limiter.isClosed()) {
             return false;
         }
-        Permits permits =
-                admissions.tryToSkipQueue(refund.row, payment.getRefundedMinor() + payment.getExternalMinor() > 0);
+        if (admission == Admission.VALID) {
+            return true;
+        }
+        Permits permits = limiter.tryToSkipQueue(refund.row, refund.payment.row());
         if (permits == null) {
             return false;
         }
         refund.row.setPermits(permits.count());
-        Transactions.afterRollback(refund.sql, () -> admissions.returnPermits(permits));
+        Transactions.afterRollback(refund.sql, () -> limiter.returnPermits(permits));
         return true;
     }
 
@@ -179,47 +202,13 @@ public final class Claims {
     }
 
     /** Returns the "paused" status for a refund that is due to be sent while its provider is paused; otherwise null. */
-    private static @Nullable RefundStatus findPause(RefundHistory history, RefundStatus status) {
+    static @Nullable RefundStatus findPause(RefundHistory history, RefundStatus status) {
         String why = history.pauseReason();
         return why != null && nextAction(status) == NextAction.SEND ? paused(status, StopReason.PAUSED, why) : null;
     }
 
     private static RefundStatus paused(RefundStatus status, StopReason cause, String why) {
         return status.waitingFor(cause.word(), "paused: " + why);
-    }
-
-    /**
-     * Returns the status of a refund that no worker can claim now. Takes no lock, so use the result only for display.
-     *
-     * <p>Returns null if the refund does not exist, if a worker has claimed it or is about to, or if it has only just changed or become
-     * due.
-     */
-    public @Nullable RefundStatus statusIfIdle(RefundKey key) {
-        return transactions.read(sql -> {
-            RefundJobsRecord row = Jobs.find(sql, key);
-            if (row == null || row.getState() == RefundState.RUNNING || row.getLane() == Lane.ADMITTED) {
-                return null;
-            }
-            Instant now = DatabaseClock.read(sql);
-            Instant due = Jobs.dueAt(row);
-            if (row.getUpdatedAt().plus(IDLE_AFTER).isAfter(now)
-                    || (due != null && Duration.between(due, now).abs().compareTo(IDLE_AFTER) < 0)) {
-                return null;
-            }
-            RefundStatus status = Jobs.status(row, now);
-            return Duration.ZERO.equals(status.dueIn())
-                    ? Objects.requireNonNullElse(
-                            findPause(RefundHistory.read(sql, row), status),
-                            status.waitingFor(RefundStatus.QUEUE, status.reason()))
-                    : status;
-        });
-    }
-
-    /** Returns the refund's request without its reason and metadata; empty if the refund is finished or unknown. Takes no lock. */
-    public Optional<ValidRefundRequest> findOpen(RefundKey key) {
-        return transactions.read(sql -> Optional.ofNullable(Jobs.find(sql, key))
-                .filter(row -> !row.getState().isClosed())
-                .map(Jobs::workflowRequest));
     }
 
     private static ClaimResult rejected(Status result, LockedRefund refund, RefundStatus status) {
@@ -259,7 +248,7 @@ public final class Claims {
             Waits.setFromLatestStop(refund);
         }
         row.setNextAction(action);
-        row.setWakeAt(null);
+        RefundSchedule.clearWakeUp(refund);
         row.setAttempt(granted.attempt().number());
         row.setClaimId(claimId.toString());
         row.setLeaseUntil(refund.now().plus(holder.leases().apply(row.getProvider())));

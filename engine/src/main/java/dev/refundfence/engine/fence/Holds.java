@@ -14,7 +14,6 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.HoldReason;
-import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
@@ -80,9 +79,7 @@ public final class Holds {
     /** Puts a new refund on hold, before its row is inserted. */
     public static void holdNewRefund(RefundJobsRecord row, HoldReason hold) {
         setHold(row, hold, row.getCreatedAt());
-        // Start a workflow although no call is due, so that the refund shows in Temporal's UI.
-        row.setLane(Lane.NO_CALL);
-        row.setWakeAt(row.getCreatedAt());
+        RefundSchedule.startNewRefundWithoutCall(row);
     }
 
     /** Stores a request for an operator to approve or reject this refund. Does nothing if an identical request is already waiting. */

@@ -18,7 +18,6 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderOutcome;
@@ -28,7 +27,6 @@ import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -50,12 +48,6 @@ import org.jspecify.annotations.Nullable;
  * everybody else uses {@link UnclaimedRefund}. Not thread-safe.
  */
 public final class LockedRefund {
-    /**
-     * How long the dispatcher waits after a refund's due time, so that the workflow can claim the refund first. After that, the workflow
-     * may have been lost, so the dispatcher steps in.
-     */
-    public static final Duration WORKFLOW_HEAD_START = Duration.ofSeconds(3);
-
     public final DSLContext sql;
     public final LockedPayment payment;
 
@@ -290,63 +282,8 @@ public final class LockedRefund {
         isLockedByItsWorkflow = true;
     }
 
-    /** Whether the dispatcher has admitted the refund (reserved rate limit for its next call), and no worker has claimed it since. */
-    boolean isAdmitted() {
-        return row.getLane() == Lane.ADMITTED;
-    }
-
-    /**
-     * Notes that the refund's workflow is reading the row, so that the dispatcher need not wake it. Also queues the refund for its next
-     * step. The row must be saved afterward.
-     */
-    void acknowledgeWakeUp() {
-        markLockedByItsWorkflow();
-        row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        row.setWakeAt(wakeAtForItsWorkflow());
-        row.setLane(Lanes.forNextStep(this));
-    }
-
-    /** When the dispatcher should check on a refund whose workflow has seen the current row. Null means as soon as the refund is due. */
-    private @Nullable Instant wakeAtForItsWorkflow() {
-        Instant due = row.getNextRunAt();
-        if (currentFence() == null && due != null && due.isAfter(now())) {
-            // The workflow sets a timer, and claims the refund itself.
-            return due.plus(WORKFLOW_HEAD_START);
-        }
-        return row.getLeaseUntil();
-    }
-
-    /** Saves {@code lane} and {@code wake_at} after a rejected claim, but only if {@code wake_at} has changed. Returns whether it wrote. */
-    boolean saveWakeUpIfChanged() {
-        if (Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))) {
-            return false;
-        }
-        int rows = sql.update(REFUND_JOBS)
-                .set(REFUND_JOBS.LANE, row.getLane())
-                .set(REFUND_JOBS.WAKE_AT, row.getWakeAt())
-                .where(isAsLoaded())
-                .execute();
-        if (rows != 1) {
-            throw changedUnderLock();
-        }
-        return true;
-    }
-
-    // Sets the lane (the dispatcher's queue) for the refund's next step. Also sets wake_at if the workflow must learn
-    // of a change although no provider call is due. For example, after a cancel over HTTP, the waiting workflow is
-    // woken, reads the row and finishes.
-    private void requeue() {
-        if (isAdmitted()) {
-            return;
-        }
-        row.setLane(Lanes.forNextStep(this));
-        if (Jobs.dueAt(row) == null) {
-            if (!isLockedByItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
-                row.setWakeAt(now());
-            }
-        } else if (currentFence() == null) {
-            row.setWakeAt(isLockedByItsWorkflow ? wakeAtForItsWorkflow() : null);
-        }
+    boolean isLockedByItsWorkflow() {
+        return isLockedByItsWorkflow;
     }
 
     /** An UPDATE of a refund's row. */
@@ -358,7 +295,7 @@ public final class LockedRefund {
     /** Queues the refund for its next step, and writes its row with {@code statement}. Returns whether the statement matched the row. */
     boolean save(Statement statement) {
         row.setUpdatedAt(now());
-        requeue();
+        RefundSchedule.requeue(this);
         boolean matched = statement.update(row);
         row.touched(false);
         return matched;

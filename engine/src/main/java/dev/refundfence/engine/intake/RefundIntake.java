@@ -21,6 +21,7 @@ import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.RefundSchedule;
 import dev.refundfence.engine.fence.SentFields;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.inbox.OrphanMatcher;
@@ -708,8 +709,7 @@ public final class RefundIntake {
 
     private void startWorkflowIfNothingWaits(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         if (startWorkflow == null) {
-            // The workflow claims the refund next, and needs no signal for that.
-            row.setWakeAt(row.getCreatedAt().plus(LockedRefund.WORKFLOW_HEAD_START));
+            RefundSchedule.leaveNewRefundToItsWorkflow(row);
             return;
         }
         // If the payment has another open refund, use the queue. Only the dispatcher limits how many refunds of one

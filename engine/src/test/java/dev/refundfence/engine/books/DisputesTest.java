@@ -1,5 +1,6 @@
 package dev.refundfence.engine.books;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -183,7 +184,7 @@ class DisputesTest {
         var claims =
                 new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);
         long before = countSelects(session);
-        assertThat(claims.claim(request.key(), UUID.randomUUID(), null).result())
+        assertThat(claims.claim(request.key(), UUID.randomUUID(), UNLIMITED).result())
                 .isEqualTo(ClaimResult.Status.CLAIMED);
         return countSelects(session) - before;
     }

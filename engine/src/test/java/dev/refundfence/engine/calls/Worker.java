@@ -1,5 +1,7 @@
 package dev.refundfence.engine.calls;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
@@ -49,7 +51,7 @@ public final class Worker {
 
     /** Claims without a rate limit. */
     public ClaimResult claim(RefundKey key, UUID claimId) {
-        return claims.claim(key, claimId, null);
+        return claims.claim(key, claimId, UNLIMITED);
     }
 
     /** Advances this worker's clock. */

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.refund.ClaimResult.Status.BUSY;
@@ -64,7 +65,7 @@ class ClaimsTest {
     void repeated_claim_returns_the_same_fence() {
         Fence first = store.newClaim();
         assertThat(store.claims
-                        .claim(store.rows.key(first.jobId()), first.claimId(), null)
+                        .claim(store.rows.key(first.jobId()), first.claimId(), UNLIMITED)
                         .fence())
                 .isEqualTo(first);
         assertThat(store.rows.job(first.jobId()).getAttempt()).isEqualTo(1);
@@ -122,10 +123,10 @@ class ClaimsTest {
                 provider -> "acct_other");
         Fence lost = store.newClaim();
         store.rows.expireLease(lost.jobId());
-        assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID(), null), "wrong_account");
+        assertPaused(other.claim(store.rows.key(lost.jobId()), UUID.randomUUID(), UNLIMITED), "wrong_account");
         long waiting = store.accepted();
         store.rows.changeTime(waiting, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 10 MINUTE");
-        assertPaused(other.claim(store.rows.key(waiting), UUID.randomUUID(), null), "wrong_account");
+        assertPaused(other.claim(store.rows.key(waiting), UUID.randomUUID(), UNLIMITED), "wrong_account");
     }
 
     @ParameterizedTest
@@ -151,7 +152,7 @@ class ClaimsTest {
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
         var holder = new Claims.Holder("worker-2", any -> Duration.ofSeconds(30));
         ClaimResult claim = new Claims(store.transactions, holder, provider -> "acct_other")
-                .claim(store.rows.key(job), UUID.randomUUID(), null);
+                .claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
         var calls = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
 
@@ -167,7 +168,7 @@ class ClaimsTest {
         store.rows.expireLease(lost.jobId());
         store.rows.pauseSends("credentials_rejected");
         try {
-            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID(), null), "credentials_rejected");
+            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID(), UNLIMITED), "credentials_rejected");
             assertThat(store.claim(lost.jobId()).result()).isEqualTo(CLAIMED);
         } finally {
             store.rows.resumeSends();
@@ -208,7 +209,7 @@ class ClaimsTest {
     @Test
     void claim_of_unknown_refund_returns_not_found() {
         RefundKey unknown = StoreFixture.request("pay-nowhere", 1).key();
-        assertThat(store.claims.claim(unknown, UUID.randomUUID(), null).result())
+        assertThat(store.claims.claim(unknown, UUID.randomUUID(), UNLIMITED).result())
                 .isEqualTo(NOT_FOUND);
     }
 

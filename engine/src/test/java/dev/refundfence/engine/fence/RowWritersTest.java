@@ -41,8 +41,8 @@ class RowWritersTest {
                         "UnclaimedRefund.updateUnlessClaimed",
                         // These change neither the state nor the claim.
                         "LockedRefund.updateSchedule",
-                        "LockedRefund.saveWakeUpIfChanged",
-                        "Admissions.markAdmitted",
+                        "RefundSchedule.saveWakeUpIfChanged",
+                        "RefundSchedule.admit",
                         "LockedPayment.lowerSeenAmounts",
                         "Jobs.markHandled");
     }

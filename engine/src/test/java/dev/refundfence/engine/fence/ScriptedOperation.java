@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.ResultCode;
 import dev.refundfence.engine.StoreFixture;
@@ -60,7 +62,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String claim(Operation.Claim claim) {
-        ClaimResult result = session.claims.claim(refund.key, refund.claim(claim.claim()), null);
+        ClaimResult result = session.claims.claim(refund.key, refund.claim(claim.claim()), UNLIMITED);
         return result.fence() == null
                 ? result.result().word()
                 : result.refund().nextAction().word() + " " + result.fence().attempt();

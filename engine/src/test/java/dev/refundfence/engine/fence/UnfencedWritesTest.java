@@ -53,7 +53,7 @@ class UnfencedWritesTest {
         assertRejected(store.accepted(), stale -> {
                     cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
                     stale.row.setWakeAt(stale.now().plusSeconds(60));
-                    stale.saveWakeUpIfChanged();
+                    RefundSchedule.saveWakeUpIfChanged(stale);
                 })
                 .hasMessageContaining("changed while it was locked");
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.fence.LockedRefund.WORKFLOW_HEAD_START;
+import static dev.refundfence.engine.fence.RefundSchedule.WORKFLOW_HEAD_START;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 

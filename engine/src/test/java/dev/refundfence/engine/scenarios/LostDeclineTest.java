@@ -1,6 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 import static dev.refundfence.fake.FakeProvider.Fault.RESPONSE_IS_LOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -127,7 +128,7 @@ class LostDeclineTest {
                 round < MOST_CLAIMS && store.rows.job(job).getState().equals(RefundState.READY);
                 round++) {
             store.rows.advanceTime(job, "10 MINUTE");
-            ClaimResult claim = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
+            ClaimResult claim = claims.claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
             call.make(claim.fence(), claim.refund().nextAction());
             writes.write(claim.fence());
         }

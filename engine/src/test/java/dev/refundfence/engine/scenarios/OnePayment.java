@@ -2,6 +2,7 @@ package dev.refundfence.engine.scenarios;
 
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
@@ -151,10 +152,10 @@ final class OnePayment {
 
     ClaimResult.Status turn(long job, Runnable beforeWrite) {
         RefundKey key = store.rows.key(job);
-        ClaimResult answer = claims.claim(key, UUID.randomUUID(), null);
+        ClaimResult answer = claims.claim(key, UUID.randomUUID(), UNLIMITED);
         if (answer.result() == ClaimResult.Status.NOT_DUE) {
             store.rows.makeDue(job);
-            answer = claims.claim(key, UUID.randomUUID(), null);
+            answer = claims.claim(key, UUID.randomUUID(), UNLIMITED);
         }
         if (answer.fence() != null) {
             call.make(answer.fence(), answer.refund().nextAction());

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
 import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
@@ -100,7 +101,7 @@ final class RealAdapter {
     /** Skips the refund's wait, and claims, calls and writes once. Returns its state, or its review reason. */
     String turn(long job) {
         store.rows.makeDue(job);
-        ClaimResult answer = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
+        ClaimResult answer = claims.claim(store.rows.key(job), UUID.randomUUID(), UNLIMITED);
         call.make(answer.fence(), answer.refund().nextAction());
         writes.write(answer.fence());
         RefundJobsRecord row = store.rows.job(job);

@@ -103,9 +103,11 @@ class DecisionPagesTest {
         store.accepted(desk.payment(refund));
         stopByDashboardRefunds(refund, 1_010);
         String page = desk.page("refund", refund);
-        assertThat(ann.open(page).text()).contains("refunds, chargebacks and payouts total €4.90 less than this refund");
+        assertThat(ann.open(page).text())
+                .contains("refunds, chargebacks and payouts total €4.90 less than this refund");
         ann.open(page).decide(DECIDE, "already_paid");
-        assertThat(bob.open(page).text()).contains("refunds, chargebacks and payouts total €4.90 less than this refund");
+        assertThat(bob.open(page).text())
+                .contains("refunds, chargebacks and payouts total €4.90 less than this refund");
 
         Page ended = bob.open(page).send(APPROVE);
 

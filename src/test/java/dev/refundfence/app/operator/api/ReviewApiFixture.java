@@ -1,5 +1,7 @@
 package dev.refundfence.app.operator.api;
 
+import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
@@ -339,7 +341,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 .query(String.class)
                 .single());
         Fence fence = new Claims(transactions, new Claims.Holder("w", any -> lease), provider -> "default")
-                .claim(new RefundKey(SHOP, key), UUID.randomUUID(), null)
+                .claim(new RefundKey(SHOP, key), UUID.randomUUID(), UNLIMITED)
                 .fence();
         StoreFixture.begin(
                 new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease), fence, call);
