@@ -10,6 +10,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.RefundSchedule;
 import dev.refundfence.engine.fence.SentFields;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.inbox.OrphanMatcher;
@@ -202,9 +203,7 @@ record RefundWriter(
     private void scheduleWorkflow(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         switch (workflowStart) {
             case WorkflowStart.Queued() -> {}
-            // The workflow claims the refund next, and needs no signal for that.
-            case WorkflowStart.AlreadyRunning() ->
-                row.setWakeAt(row.getCreatedAt().plus(LockedRefund.WORKFLOW_HEAD_START));
+            case WorkflowStart.AlreadyRunning() -> RefundSchedule.leaveNewRefundToItsWorkflow(row);
             case WorkflowStart.AtOnce atOnce -> startIfNothingWaits(sql, row, payment, atOnce);
         }
     }
