@@ -91,7 +91,8 @@ public final class DisputeInbox {
                     ? event.providerPaymentIds()
                     : DisputeReports.paymentIds(sql, provider, account, event.id());
             LockedPayment.lock(sql, provider, account, ids);
-            // To prevent deadlocks, a transaction waits for a payment only if that is its first lock. Saving the report locks the
+            // To prevent deadlocks, a transaction waits for a payment only if that is its first lock. Saving the report
+            // locks the
             // report's row, so count that as the first lock even if no payment was locked above.
             LockedPayment.noteLockAndMayWait(sql);
             if (!identifiesPayment) {

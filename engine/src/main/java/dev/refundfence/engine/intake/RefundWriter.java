@@ -184,7 +184,9 @@ record RefundWriter(
 
     boolean exceedsApprovalThreshold(PaymentsRecord payment, long amountMinor, LongSupplier withoutApprovalMinor) {
         var earlier = new ApprovalRules.EarlierRefunds(
-                payment.getOnlyOrdinaryRefunds(), payment.getReservedMinor() + payment.getRefundedMinor(), withoutApprovalMinor);
+                payment.getOnlyOrdinaryRefunds(),
+                payment.getReservedMinor() + payment.getRefundedMinor(),
+                withoutApprovalMinor);
         return approvals.exceedsThreshold(payment.getCurrency(), amountMinor, earlier);
     }
 

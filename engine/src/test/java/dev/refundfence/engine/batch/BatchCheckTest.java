@@ -164,7 +164,8 @@ class BatchCheckTest {
         long id = shop.upload(ANN, linesForAll(3));
         shop.checkUploads();
         shop.checkUploads();
-        assertThat(shop.batch(id).note()).startsWith("checking is delayed at line 3: could not fetch the payment from ledger");
+        assertThat(shop.batch(id).note())
+                .startsWith("checking is delayed at line 3: could not fetch the payment from ledger");
 
         checkAMinuteLater();
 

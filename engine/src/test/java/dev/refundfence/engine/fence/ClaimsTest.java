@@ -168,7 +168,8 @@ class ClaimsTest {
         store.rows.expireLease(lost.jobId());
         store.rows.pauseSends("credentials_rejected");
         try {
-            assertPaused(store.claims.claim(store.rows.key(send), UUID.randomUUID(), UNLIMITED), "credentials_rejected");
+            assertPaused(
+                    store.claims.claim(store.rows.key(send), UUID.randomUUID(), UNLIMITED), "credentials_rejected");
             assertThat(store.claim(lost.jobId()).result()).isEqualTo(CLAIMED);
         } finally {
             store.rows.resumeSends();
