@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     differs from the requested amount, and with {@code close_dispute} if the dispute was lost.
  * @param movedCurrency For {@code confirm_succeeded}: the currency of {@code moved_minor}, if it differs from the requested currency.
  * @param outflow For {@code confirm_outflow} and {@code dismiss_outflow}: the ID of the refund, chargeback or manual payout, from
- *     {@code outflows}.
+ *     "outflows".
  * @param caseId For {@code accept_difference}: the ID of the case to close, from {@code cases}.
  * @param disputeId For {@code close_dispute}: the ID of the dispute to close, from {@code open_disputes}.
  * @param toCaller For {@code move_payment}: the caller to move the payment to.

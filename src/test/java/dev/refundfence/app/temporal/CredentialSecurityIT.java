@@ -94,7 +94,7 @@ class CredentialSecurityIT {
 
         assertThat(thief.register(payment("a".repeat(ProviderKey.MAX_LENGTH))))
                 .asString()
-                .contains("a refund's key");
+                .contains("a refund's idempotency key");
 
         thief.register(payment("loot-3"));
         assertThat(thief.request(new NewRefund("loot-3", "loot-3", new Money(101, "TWD"))))

@@ -1,6 +1,6 @@
 package dev.refundfence.engine.intake.rules;
 
-import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -68,7 +68,7 @@ public record ApprovalRules(Map<String, Long> approvalAbove) {
      * </ul>
      */
     public static boolean knowsAboutOtherRefunds(
-            ValidRefundRequest request, long capturedMinor, long refundableMinor, Supplier<PaymentBooks> allBooks) {
+            ValidRefundRequest request, long capturedMinor, long refundableMinor, Supplier<CompleteBooks> allBooks) {
         return request.amount().minor() <= refundableMinor
                 && (request.seenRefundableMinor() != null || refundableMinor == capturedMinor)
                 && allBooks.get().refunds().stream().noneMatch(other -> other.state() == RefundState.MANUAL_REVIEW);
