@@ -32,7 +32,7 @@ enum IntakeProblem implements ProblemCode {
     PAYMENT_UNKNOWN(422, "Payment not found"),
     /** The payment is in a different currency. Fix the currency, and retry with the same key. */
     CURRENCY_MISMATCH(422, "Currency mismatch"),
-    /** The provider or its account is not configured. Check both, and retry with the same key. */
+    /** The provider or its account is not configured. Check the provider and account, and retry with the same key. */
     PROVIDER_UNKNOWN(422, "Provider not configured"),
     /** The payment could not be fetched from the provider, so nothing was stored. Retry the same request. */
     PROVIDER_UNAVAILABLE(503, "Provider unavailable"),

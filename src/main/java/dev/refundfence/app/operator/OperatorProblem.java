@@ -37,13 +37,13 @@ public enum OperatorProblem implements ProblemCode {
     /** The operator who proposed this decision is no longer a reviewer. A current reviewer must propose it again. */
     AUTHOR_REMOVED(409, "Author is no longer a reviewer"),
 
-    /** The resolution does not apply in the current state. Choose another resolution. */
+    /** The decision that you chose is not possible in the current state. Choose another {@code resolution}. */
     NOT_APPLICABLE(409, "Resolution not applicable"),
-    /** The resolution cannot be applied in bulk. Decide each refund individually. */
+    /** This decision cannot be applied to several refunds together. Decide each refund individually. */
     BULK_NOT_SUPPORTED(409, "Bulk decision not supported"),
     /**
-     * The resolution requires an unpaid refund, but our records show a payout for it. Confirm the refund as paid, or dismiss the payout if
-     * it is wrong.
+     * This decision is only for unpaid refunds, but our records show that this refund was paid. Confirm the refund as paid, or dismiss the
+     * payout if it is wrong.
      */
     PAYOUT_RECORDED(409, "Refund recorded as paid"),
     /**
@@ -93,7 +93,7 @@ public enum OperatorProblem implements ProblemCode {
     FILE_SUSPICIOUS(422, "File may be incorrect"),
     /** The settlement file has not been processed yet. Wait, or upload it again if its state is {@code interrupted}. */
     FILE_NOT_PROCESSED(409, "File not processed"),
-    /** No open difference has this {@code digest}. Retrieve the statement again. */
+    /** No unresolved difference between the settlement file and our records has this {@code digest}. Retrieve the statement again. */
     DIFFERENCE_CHANGED(409, "Difference changed"),
     /** Too many settlement files are being processed. Retry in a minute. */
     TOO_MANY_FILES(429, "Too many files"),

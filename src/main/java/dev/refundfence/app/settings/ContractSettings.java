@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param pollingWithWebhooks replaces {@code polling} when {@code webhook-secrets} is set
  * @param pendingFor how long a refund can be pending before it needs review
  * @param unknownFor how long a refund's outcome can be unknown before it needs review
- * @param maxInFlight how long after we send a request the provider might still execute it
+ * @param maxInFlight the longest time that the provider might take to execute a request after we send it
  * @param webhookIsProof whether a verified webhook decides a refund's result without a confirming lookup
  */
 record ContractSettings(

@@ -30,8 +30,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param lease How long a worker's claim on a refund lasts before another worker can take over. Extended automatically for providers with
  *     long timeouts.
  * @param sweepEvery the delay between housekeeping runs, which do work such as erasing expired personal data
- * @param admissionTimeout How long a dispatched refund waits for a worker before it is dispatched again. Keep it above Temporal's 10s
- *     workflow task timeout.
+ * @param admissionTimeout How long a refund taken from the queue waits for a worker before it is dispatched again. Keep it above Temporal's
+ *     10s workflow task timeout.
  * @param retention How long to keep text that may contain personal data, such as reasons and metadata (see docs/how-to/retention.md). Must
  *     be the same on all instances.
  * @param duplicateThresholdPercent The threshold for possible duplicates, as a percentage of the refund. A refund needs review if external
@@ -279,8 +279,8 @@ public record RefundsProperties(
      *     least 32 characters.
      * @param roles Required. A {@code viewer} reads, a {@code reviewer} proposes decisions, and an {@code approver} approves other
      *     operators' proposals.
-     * @param person The account's owner, who cannot approve their own proposals from another account. Defaults to the login name. With
-     *     single sign-on, required for reviewers and approvers.
+     * @param person The person who owns the account. Nobody can approve their own proposal, even from a second account. Defaults to the
+     *     login name. With single sign-on, required for reviewers and approvers.
      * @param callers Restricts the account to these callers' data. Defaults to all callers.
      */
     public record Operator(

@@ -48,13 +48,13 @@ record RefundFenceProperties(
     /**
      * The outbox and its relay.
      *
-     * @param threads How many rows this instance processes concurrently. Set 0 in a process that shares the table but has no listeners. The
-     *     rows are then processed only by other instances or by {@code OutboxRelay.drain}. All processes that share the table must use the
-     *     same caller name.
-     * @param lease How long other instances skip a claimed row, which is also the delay after a crash. Keep it longer than three times
-     *     {@code refund-fence.timeout}.
-     * @param watchFor The age at which a finished refund's status is read for the last time. Until then, the status is also read after a
-     *     gap in the outcome feed.
+     * @param threads How many outbox rows this instance processes concurrently. Set 0 in a process that shares the table but has no
+     *     listeners. The rows are then processed only by other instances or by {@code OutboxRelay.drain}. All processes that share the
+     *     table must use the same caller name.
+     * @param lease How long an outbox row stays reserved for one instance. After a crash, the row waits this long. Keep it longer than
+     *     three times {@code refund-fence.timeout}.
+     * @param watchFor The age at which the starter fetches a finished refund's status for the last time. Until then, it also fetches the
+     *     status whenever it may have missed an update.
      * @param retention How long to keep the rows of delivered payments, and of succeeded refunds that are no longer watched. The rows of
      *     other refunds are never deleted.
      * @param createTable Whether to create the {@code refund_outbox} table at startup.

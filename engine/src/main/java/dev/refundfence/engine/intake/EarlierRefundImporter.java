@@ -312,7 +312,8 @@ final class EarlierRefundImporter {
                     field + ": according to the provider or an operator, this refund was not paid. Remove the entry"
                             + OR_PAID_ANOTHER_WAY);
         }
-        if (refund.providerRefundId() != null) {
+        // Without a key, the outflow remains external money, whose events must keep their reference.
+        if (key != null && refund.providerRefundId() != null) {
             outflow.addProviderRefundId(refund.providerRefundId());
         }
         boolean isNewlyDeclared =

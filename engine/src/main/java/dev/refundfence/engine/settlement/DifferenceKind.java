@@ -33,7 +33,7 @@ public enum DifferenceKind implements LowerCaseEnum {
             "We are checking this refund with the provider. Refresh the page in a minute."
                     + " If the difference remains, the refund is still pending or needs review."),
     NOT_YET(
-            "Not yet in a file",
+            "Not yet in a settlement file",
             "This refund is too recent to be in the provider's report, and should appear in a later settlement file."
                     + " No action is needed.");
 

@@ -53,7 +53,7 @@ class DisputesTest {
         "lost:a:-:2,                                     0 free",
         "lost:a:9223372036854775807:2 lost:b:120:2,      0 free"
     })
-    void result_does_not_depend_on_report_order(String reports, String expected) {
+    void balance_does_not_depend_on_order_of_dispute_webhooks(String reports, String expected) {
         Random random = new Random(reports.hashCode());
         for (int round = 0; round < 6; round++) {
             List<String> steps = new ArrayList<>(List.of(("register " + reports).split(" ", -1)));
@@ -74,7 +74,7 @@ class DisputesTest {
         "lost:a:30:3 lost:a:70:2 register, AWAITED",
         "lost:a:30:2 lost:a:30:3 register, NOT_NEEDED"
     })
-    void conflicting_loss_amounts_before_registration_trigger_provider_check(
+    void conflicting_chargeback_amounts_are_checked_once_payment_is_registered(
             String steps, PaymentBooks.ReadState read) {
         String id = UUID.randomUUID().toString();
 
@@ -101,7 +101,7 @@ class DisputesTest {
 
     /** Uses the application's transaction retries, because the two reports have no common row to lock and may deadlock. */
     @Test
-    void concurrent_report_without_payment_id_is_applied() {
+    void concurrent_dispute_webhook_without_payment_id_is_applied() {
         try (HikariDataSource two = Databases.pool(store.login(), "two", 2)) {
             Transactions retrying = new Transactions(two);
             for (int round = 0; round < 10; round++) {
@@ -120,7 +120,7 @@ class DisputesTest {
     }
 
     @Test
-    void caller_flag_and_provider_dispute_are_cleared_independently() {
+    void payment_stays_disputed_until_both_caller_and_provider_clear_it() {
         applyStep("pay", "register");
         applyStep("pay", "open:a:30:1");
         store.disputes.setDisputed(StoreFixture.SHOP, "pay", true);
@@ -147,7 +147,7 @@ class DisputesTest {
     }
 
     @Test
-    void query_count_per_report_does_not_grow_with_disputes() {
+    void queries_per_webhook_do_not_grow_with_number_of_disputes() {
         applyStep("pay", "register");
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Transactions session = new Transactions(one);
@@ -165,7 +165,7 @@ class DisputesTest {
 
     /** Regression test: a claim used to load all of the payment's refunds, so a thousand refunds saturated every CPU. */
     @Test
-    void lost_dispute_adds_no_queries_to_a_claim() {
+    void chargeback_adds_no_queries_to_claiming_a_refund() {
         applyStep("pay", "register");
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Transactions session = new Transactions(one);

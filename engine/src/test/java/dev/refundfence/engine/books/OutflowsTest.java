@@ -65,7 +65,7 @@ class OutflowsTest {
     }
 
     @Test
-    void unknown_amount_or_currency_blocks_whole_balance() {
+    void dashboard_refund_with_unknown_amount_or_currency_blocks_whole_balance() {
         reportUnverified(null);
         assertThat(balance().refundableMinor()).isZero();
 
@@ -77,7 +77,7 @@ class OutflowsTest {
     }
 
     @Test
-    void unverified_report_can_raise_amount_but_not_lower_it() {
+    void unverified_webhook_can_raise_refund_amount_but_not_lower_it() {
         reportUnverified(new Money(3_000, "EUR"));
         reportUnverified(new Money(1_000, "EUR"));
         assertThat(balance().externalMinor()).isEqualTo(3_000);
@@ -91,7 +91,7 @@ class OutflowsTest {
     }
 
     @Test
-    void confirmed_over_refund_opens_case_for_operators() {
+    void refunding_more_than_captured_alerts_operator_once_confirmed() {
         Money tooMuch = new Money(10_001, "EUR");
         reportUnverified(tooMuch);
         assertThat(store.rows.openCases(payment)).isEmpty();

@@ -29,12 +29,12 @@ public final class ContractsPage {
             Map.entry("resend", "How the provider handles a repeated key"),
             Map.entry("lookup-ways", "Ways to look up a refund"),
             Map.entry("visibility-delay", "Time until lookups show a new refund"),
-            Map.entry("not-found-times", "Empty lookups needed to confirm that a refund does not exist"),
-            Map.entry("not-found-span", "Minimum time those lookups must span"),
+            Map.entry("not-found-times", "How many lookups must find nothing to confirm that a refund does not exist"),
+            Map.entry("not-found-span", "Minimum time between the first and last lookups that find nothing"),
             Map.entry("max-requests-per-lookup", "Maximum HTTP requests per lookup"),
-            Map.entry("max-in-flight", "How long after sending a request may still be processed"),
+            Map.entry("max-in-flight", "Longest time that a sent request may take to be processed"),
             Map.entry("polling", "Delays between lookups of a pending refund"),
-            Map.entry("polling-with-webhooks", "The same delays if webhooks are configured"),
+            Map.entry("polling-with-webhooks", "Delays between lookups if webhooks are configured"),
             Map.entry("pending-for", "Time until a pending refund needs review"),
             Map.entry("unknown-for", "Time until an unknown outcome needs review"),
             Map.entry("connect-timeout", "HTTP connect timeout"),
@@ -43,7 +43,7 @@ public final class ContractsPage {
             Map.entry("webhook-is-proof", "Whether a verified webhook is trusted"),
             Map.entry("partial", "Whether partial refunds are supported"),
             Map.entry("exponents", "Decimal places per currency"),
-            Map.entry("reads-payment", "Whether the payment is fetched first"));
+            Map.entry("reads-payment", "Whether we fetch the payment before refunding it"));
 
     private ContractsPage() {}
 

@@ -22,7 +22,7 @@ class ContractsPageTest {
     private static final Path PAGE = DOCS.resolve("reference/provider-contracts.md");
 
     @Test
-    void committed_page_matches_provider_contracts() throws IOException {
+    void generated_documentation_matches_provider_contracts() throws IOException {
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             Files.writeString(PAGE, ContractsPage.text());
         }
@@ -61,7 +61,7 @@ class ContractsPageTest {
     }
 
     @Test
-    void lost_response_is_not_resent_without_provider_guarantee() {
+    void refund_is_not_resent_after_lost_response_without_provider_guarantee() {
         assertThat(Stream.of(Archetype.values())
                         .filter(kind -> LostResponse.line(kind.contract()).contains("never sent again")))
                 .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOKUP);

@@ -89,7 +89,7 @@ class SchemaTest {
     }
 
     @Test
-    void url_specifies_schema() {
+    void jdbc_url_selects_database_schema() {
         assertThat(Schema.schemaNameIn("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
         assertThat(Schema.schemaNameIn("jdbc:mysql://h/refunds")).isEqualTo("refunds");
         assertThatThrownBy(() -> Schema.schemaNameIn("jdbc:mysql://h:3306/?a=b"))

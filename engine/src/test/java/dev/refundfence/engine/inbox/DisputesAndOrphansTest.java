@@ -80,7 +80,7 @@ class DisputesAndOrphansTest {
     }
 
     @Test
-    void unmatched_event_is_unlisted_when_dismissed_or_failed() {
+    void unmatched_webhook_leaves_inbox_when_dismissed_or_refund_fails() {
         long dismissed = orphan("re_hand", "pending");
         long unreadable = orphan(null, "unreadable_event");
         long open = orphan("re_open", "succeeded");
@@ -104,7 +104,7 @@ class DisputesAndOrphansTest {
         "own, own, true, ''",
         "own, forged, false, unknown_payment"
     })
-    void event_reaches_second_account_only_with_valid_signature(
+    void webhook_for_another_account_is_applied_only_with_valid_signature(
             String atFirst, String atSecond, boolean disputed, String listedAs) {
         String id = UUID.randomUUID().toString();
         Origin second = Reports.webhooks("second", "uk", false);

@@ -72,7 +72,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void trusted_webhook_is_stored_as_proof() {
+    void trusted_webhook_is_stored_as_verified() {
         Fence fence = store.newStartedSend();
         storeMatched(TRUSTED_WEBHOOKS, succeeded("proof-" + fence.jobId(), fence));
         assertThat(evidence(fence).observations().getFirst().isProof()).isTrue();

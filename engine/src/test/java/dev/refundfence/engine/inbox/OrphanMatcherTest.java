@@ -67,7 +67,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void change_reported_before_completion_schedules_lookup() {
+    void webhook_that_arrived_before_refund_completed_triggers_lookup() {
         Fence fence = store.newClaim();
         new EvidenceInbox(store.transactions).store(LEDGER, ProviderEvent.changed("early", "pr-" + fence.jobId()));
         store.callAndWrite(fence, NextAction.SEND, StoreFixture.succeeded(fence));
@@ -76,7 +76,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void return_reported_before_completion_schedules_lookup() {
+    void return_in_settlement_file_before_refund_completed_triggers_lookup() {
         Fence fence = store.newClaim();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
@@ -128,7 +128,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void matching_stops_at_the_limit() {
+    void each_run_matches_at_most_requested_number_of_webhooks() {
         Fence fence = store.newStartedSend();
         String id = "pr-" + fence.jobId();
         storeUnmatched(LEDGER, null, id);

@@ -26,7 +26,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void newer_token_revokes_but_never_grants_older_tokens_roles() {
+    void newer_token_can_remove_but_not_add_roles_for_older_token() {
         assertThat(token("ann", 1, "viewer", "reviewer")).containsExactly("viewer", "reviewer");
         assertThat(token("ann", 2, "viewer", "approver")).containsExactly("viewer", "approver");
 

@@ -26,7 +26,7 @@ class GuardTest {
 
     @ParameterizedTest
     @MethodSource("withCounterexample")
-    void removing_required_guard_violates_invariant(Guard guard) {
+    void model_finds_violation_when_required_safety_check_is_removed(Guard guard) {
         SearchResult found = GuardSearch.counterexample(guard);
         System.out.printf(
                 "model: without %-28s %s in %s at depth %d of %,d states%s%n",
@@ -44,7 +44,7 @@ class GuardTest {
     @MethodSource("notNeededForSafety")
     @Tag("long")
     @Tag("model")
-    void removing_optional_guard_is_safe(Guard guard) {
+    void model_stays_safe_when_optional_safety_check_is_removed(Guard guard) {
         List<Setting> settings = new ArrayList<>(Configurations.singles());
         settings.add(guard.scenario.setting());
         long states = 0;

@@ -85,7 +85,7 @@ class RaceTest {
     }
 
     @Test
-    void table_lists_every_ordered_pair_of_steps_once() {
+    void test_table_covers_every_ordered_pair_of_concurrent_steps() {
         Map<List<RaceStep>, List<RaceManner>> pairs = table().collect(groupingBy(
                 row -> List.of(row.first().step(), row.second().step()), mapping(RaceRow::manner, toList())));
         for (RaceStep first : RaceStep.values()) {

@@ -95,7 +95,7 @@ class DataLossDetectorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"DELETE FROM refund_transitions", "UPDATE refund_transitions SET at = at + INTERVAL 1 SECOND"})
-    void detects_missing_transition_despite_intact_heartbeat(String restore) {
+    void detects_lost_state_change_even_if_heartbeat_row_survives(String restore) {
         store.accepted();
         store.asOwner(restore);
 
@@ -103,7 +103,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void failed_check_keeps_remembered_commits() {
+    void detects_data_loss_that_happened_while_database_was_unreachable() {
         var database = new LossyDataSource(store.pool);
         DataLossDetector instance = anotherInstance(database.dataSource());
         instance.checkDatabase();
@@ -120,7 +120,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void one_loss_starts_one_recovery() {
+    void same_data_loss_does_not_start_recovery_mode_twice() {
         DataLossDetector cutOff = anotherInstance(store.pool);
         cutOff.checkDatabase();
         store.accepted();
@@ -147,7 +147,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void detects_workflow_result_for_unknown_refund() {
+    void detects_finished_workflow_whose_refund_is_missing_from_database() {
         RefundKey unknown = StoreFixture.request("lost-payment", 1_500).key();
 
         detector.checkWorkflowResults(
@@ -165,7 +165,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void return_after_workflow_result_is_not_data_loss() {
+    void refund_returned_after_workflow_finished_is_not_data_loss() {
         detector.checkWorkflowResults(
                 List.of(paid(store.returned(store.closedAsSucceeded().jobId()))));
 
@@ -173,7 +173,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void only_proven_data_loss_replaces_recovery_cause() {
+    void reason_for_recovery_mode_changes_only_when_loss_is_proven() {
         recovery.start(ANN);
         moveToAnotherServer();
         assertThat(causeAfterCheck()).isEqualTo(OPERATOR);

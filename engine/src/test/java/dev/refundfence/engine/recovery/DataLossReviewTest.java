@@ -50,7 +50,7 @@ class DataLossReviewTest {
     private final long job = store.accepted(payment);
 
     @Test
-    void ready_refunds_move_to_review_and_are_sent_in_bulk() {
+    void unsent_refunds_need_review_and_can_be_released_in_bulk() {
         List<Long> jobs = List.of(job, store.accepted());
         store.closedAsSucceeded();
         fixture.recovery.start(ANN);
@@ -108,7 +108,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void top_up_does_not_send_refund_predating_data_loss() {
+    void provider_balance_top_up_does_not_release_refund_predating_data_loss() {
         Fence fence = store.claimed(job);
         store.begin(fence, NextAction.SEND);
         store.storeResponse(fence, NextAction.SEND, new ProviderOutcome.Declined("low", INSUFFICIENT_BALANCE, false));
@@ -124,7 +124,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void repeated_lookup_does_not_send_refund() {
+    void refund_stays_in_review_when_operators_lookup_finds_nothing() {
         store.recoverFromDataLoss();
 
         desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
@@ -134,7 +134,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void repeated_lookup_finds_lost_send() {
+    void lookup_requested_by_operator_finds_refund_sent_before_data_loss() {
         fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
         store.recoverFromDataLoss();
 
@@ -164,7 +164,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void cancelled_refund_that_proves_paid_opens_a_case() {
+    void cancelled_refund_that_provider_actually_paid_alerts_operator() {
         ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
         store.recoverFromDataLoss();
 
@@ -188,7 +188,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void replacement_of_a_repeated_and_cancelled_request_needs_review() {
+    void replacing_refund_requested_and_cancelled_after_data_loss_needs_review() {
         store.recoverFromDataLoss();
         String other = store.payment();
         store.cancels.cancel(store.rows.key(store.accepted(other)));
@@ -205,7 +205,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void second_data_loss_invalidates_earlier_decision() {
+    void second_data_loss_voids_operators_decision_to_send_refund() {
         store.recoverFromDataLoss();
         desk.apply(desk.proposal(job, SEND_AGAIN));
 
@@ -215,7 +215,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void both_owed_decision_sends_possible_duplicate() {
+    void possible_duplicate_is_sent_once_operators_confirm_both_are_owed() {
         desk.outside(payment, 1_500, true);
         fixture.work(job);
         store.recoverFromDataLoss();
@@ -226,7 +226,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void both_owed_decision_does_not_end_data_loss_review() {
+    void clearing_possible_duplicate_does_not_end_data_loss_review() {
         store.recoverFromDataLoss();
         desk.outside(payment, 1_500, true);
 
@@ -237,7 +237,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void send_again_decision_does_not_skip_other_checks() {
+    void refund_released_by_operators_still_gets_usual_checks_before_send() {
         // Overruled stops are only looked for once a worker has sent the refund to review.
         store.moveToReview(store.claimed(job));
         desk.apply(desk.proposal(job, SEND_AGAIN));

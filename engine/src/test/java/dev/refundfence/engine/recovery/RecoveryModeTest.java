@@ -60,7 +60,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void earlier_claim_cannot_start_send() {
+    void refund_claimed_before_recovery_mode_is_not_sent() {
         Fence fence = store.newClaim();
 
         recovery.start(ANN);
@@ -83,7 +83,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void dispatcher_admits_only_lookups() {
+    void dispatcher_starts_lookups_but_no_sends() {
         long unanswered = store.newStartedSend().jobId();
         store.rows.expireLease(unanswered);
         store.accepted();
@@ -141,7 +141,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void resumes_and_top_ups_are_rejected() {
+    void resuming_provider_and_reporting_top_up_are_rejected() {
         Instant pausedAt = controls.change(LEDGER, Change.PAUSE, ANN).changedAt();
         recovery.start(ANN);
 
@@ -197,7 +197,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void missing_commit_rejects_nothing_lost_command() {
+    void operator_cannot_declare_nothing_lost_if_commit_is_missing() {
         recovery.detector().checkDatabase();
         recovery.start(ANN);
         // No periodic check has seen this yet.
@@ -211,7 +211,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void missing_workflow_result_rejects_nothing_lost_command() {
+    void operator_cannot_declare_nothing_lost_if_workflow_result_is_missing() {
         recovery.detector()
                 .checkWorkflowResults(
                         List.of(new WorkflowResult(store.rows.key(store.accepted()), RefundState.SUCCEEDED)));

@@ -45,7 +45,7 @@ class RepeatedRequestTest {
             6000,   true,
             3000,   false,        10000
             """)
-    void is_recorded_as_paid_without_sending(long paidMinor, boolean all, Long seenMinor) {
+    void refund_lost_from_database_is_recorded_as_paid_without_resending(long paidMinor, boolean all, Long seenMinor) {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, paidMinor), true);
 
         IntakeResult answer = repeat(all ? 0 : paidMinor, all, seenMinor);
@@ -56,7 +56,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void is_recorded_as_paid_despite_fully_reserved_balance() {
+    void refund_lost_from_database_is_recorded_even_without_refundable_balance() {
         store.refundIntake.accept(StoreFixture.request(payment, 10_000));
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 3_000), true);
 
@@ -64,7 +64,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void is_recorded_as_paid_without_second_approval() {
+    void refund_lost_from_database_is_recorded_without_second_approval() {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 10_000), false);
         RefundIntake intake = StoreFixture.intake(
                 store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 100L));
@@ -73,14 +73,14 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void refund_under_another_key_is_not_matched() {
+    void request_is_not_matched_to_provider_refund_with_another_key() {
         Reports.deliver(store, "another-key", refund("re-1", payment, SUCCEEDED), true);
 
         assertExceedsBalance();
     }
 
     @Test
-    void refund_of_another_payment_is_not_matched() {
+    void request_is_not_matched_to_refund_of_another_payment() {
         Reports.deliver(store, PROVIDER_KEY, refund("re-1", store.payment(), SUCCEEDED), true);
         Reports.prove(store, refund("re-2", payment, SUCCEEDED));
 
@@ -88,7 +88,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void failed_refund_is_not_matched() {
+    void request_is_not_matched_to_failed_provider_refund() {
         Reports.deliver(store, PROVIDER_KEY, refund("re-1", payment, FAILED), true);
         Reports.prove(store, refund("re-2", payment, SUCCEEDED));
 

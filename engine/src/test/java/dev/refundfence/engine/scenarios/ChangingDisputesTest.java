@@ -40,7 +40,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void win_not_newer_than_loss_is_checked_with_provider() {
+    void dispute_won_and_lost_simultaneously_is_checked_with_provider() {
         Instant second = Instant.parse("2026-01-01T00:00:00Z");
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
@@ -69,7 +69,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void win_during_payment_read_triggers_second_read() {
+    void payment_is_fetched_again_if_dispute_is_won_during_fetch() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
         duringRead = () -> {
@@ -85,7 +85,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void seemingly_old_second_loss_triggers_payment_read() {
+    void dispute_loss_with_old_timestamp_is_checked_with_provider() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.WON));
         hint(0);
@@ -116,7 +116,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void open_dispute_is_polled_after_caller_clears_flag() {
+    void dispute_is_still_polled_after_caller_marks_payment_undisputed() {
         report(Dispute.Status.OPEN, 0);
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
 
@@ -127,7 +127,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_win_against_caller_reported_loss_opens_case() {
+    void operator_is_alerted_when_provider_and_caller_disagree_on_dispute() {
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
         report(Dispute.Status.WON, 0);
 
@@ -138,7 +138,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_read_overrides_undated_dispute_loss() {
+    void fetched_dispute_status_overrides_webhook_without_timestamp() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         disputes = List.of(dispute(Dispute.Status.WON));
 
@@ -190,7 +190,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void late_win_event_does_not_hide_second_loss() {
+    void late_webhook_for_won_dispute_does_not_hide_second_chargeback() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
 
@@ -201,7 +201,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_read_does_not_hide_second_loss() {
+    void stale_provider_response_does_not_hide_second_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.lookUp();
@@ -227,7 +227,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void old_event_with_different_amount_triggers_payment_read() {
+    void old_dispute_webhook_with_different_amount_is_checked_with_provider() {
         books.show(dispute(Dispute.Status.LOST));
         var grown = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(5_000, "EUR"), START);
         disputes = List.of(grown);
@@ -239,7 +239,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void seemingly_old_reopening_triggers_payment_read() {
+    void reopened_dispute_with_old_timestamp_is_checked_with_provider() {
         books.show(dispute(Dispute.Status.WON));
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
@@ -250,7 +250,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void chargeback_without_payment_id_uses_its_disputes_payment() {
+    void chargeback_without_payment_id_is_matched_by_dispute_id() {
         report(Dispute.Status.WON, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
 
@@ -277,7 +277,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_overrides_settlement_file_on_chargebacks_payment() {
+    void provider_overrides_settlement_file_on_which_payment_was_charged_back() {
         loseOnOtherPayment();
 
         chargeBack();
@@ -303,7 +303,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void loss_with_different_amount_overrides_operator_dismissal() {
+    void dismissed_chargeback_counts_again_if_provider_reports_different_amount() {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
@@ -330,7 +330,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void second_win_overrides_loss_confirmed_by_operators() {
+    void chargeback_confirmed_by_operators_is_reversed_when_dispute_is_won() {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.WON)) {
             books.show(dispute(status));
         }
@@ -344,7 +344,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void second_loss_overrides_earlier_operator_dismissal(boolean readFirst) {
+    void dismissed_chargeback_counts_again_when_dispute_is_lost_again(boolean readFirst) {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         if (readFirst) {
@@ -360,7 +360,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void loss_reported_by_caller_and_provider_opens_case(boolean callerFirst) {
+    void operator_is_alerted_when_caller_and_provider_both_report_chargeback(boolean callerFirst) {
         List<Runnable> reports = List.of(
                 () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false),
                 () -> report(Dispute.Status.LOST, 0));

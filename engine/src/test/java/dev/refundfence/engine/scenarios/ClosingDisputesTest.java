@@ -39,7 +39,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_as_won_needs_approval_and_lifts_hold() {
+    void closing_dispute_as_won_releases_refund_after_second_approval() {
         var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
@@ -62,7 +62,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void partial_loss_moves_held_refund_to_review() {
+    void held_refund_needs_review_after_dispute_closes_with_partial_chargeback() {
         store.decide(closing("dp", 3_000L));
 
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -70,7 +70,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_recorded_loss_overrides_earlier_open_reports() {
+    void operator_can_close_dispute_as_lost_despite_earlier_open_webhooks() {
         books.importChargeback(
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         report(Dispute.Status.OPEN, 1);
@@ -81,7 +81,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_as_lost_flags_callers_chargeback_report() {
+    void closing_dispute_as_lost_flags_chargeback_already_reported_by_caller() {
         store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
 
         store.decide(closing("dp", 3_000L));
@@ -102,7 +102,7 @@ class ClosingDisputesTest extends ReadablePayment {
         "2500, LOST, 1, false, 3000",
         "3000, WON,  1, false, 0"
     })
-    void unseen_provider_report_overrides_operator_decision(
+    void new_dispute_webhook_overrides_result_entered_by_operators(
             Long lostMinor, Dispute.Status status, int day, boolean disputed, long externalMinor) {
         store.decide(closing("dp", lostMinor));
 
@@ -113,7 +113,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void new_report_before_approval_voids_proposal() {
+    void closing_dispute_cannot_be_approved_after_new_webhook_arrives() {
         var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         report(Dispute.Status.OPEN, 1);
@@ -122,7 +122,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closes_only_open_disputes_and_keeps_callers_flag() {
+    void closing_dispute_does_not_lift_hold_set_by_caller() {
         store.disputes.setDisputed(SHOP, provider.name, true);
         assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);

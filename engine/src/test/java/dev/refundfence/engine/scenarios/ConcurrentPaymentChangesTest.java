@@ -31,7 +31,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(strings = {"the provider", "the caller"})
-    void dispute_opened_during_read_stops_send(String toldBy) {
+    void refund_is_not_sent_if_dispute_opens_while_fetching_payment(String toldBy) {
         long job = books.accept(3_000);
         duringRead = () -> {
             if (toldBy.equals("the caller")) {
@@ -49,7 +49,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_during_read_stops_retry() {
+    void dashboard_refund_made_while_fetching_payment_stops_retry() {
         long job = books.accept(3_000);
         rejection = new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
         turn(job);
@@ -65,7 +65,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void incomplete_list_is_reread_if_refund_was_open() {
+    void incomplete_refund_list_is_fetched_again_after_our_refund_finishes() {
         long job = books.accept(3_000);
         rejection = new ProviderOutcome.Declined("card_gone");
         books.turn(job, () -> {
@@ -104,7 +104,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_read_does_not_override_operator_confirmation() {
+    void stale_read_does_not_reverse_chargeback_confirmed_by_operators() {
         tell(Dispute.Status.LOST, 60);
         tell(Dispute.Status.WON, 30);
         disputes = List.of(dispute(Dispute.Status.WON));
@@ -135,7 +135,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void second_chargeback_invalidates_operators_view() {
+    void second_chargeback_makes_open_review_page_outdated() {
         tell(Dispute.Status.LOST, 60);
         String seen = version();
 
@@ -145,7 +145,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void matching_webhook_invalidates_operators_view() {
+    void any_refund_webhook_makes_open_review_page_outdated() {
         turn(books.accept(3_000));
         String seen = version();
 

@@ -30,7 +30,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3490, manual_review", "6000, manual_review", "6001, succeeded"})
-    void dashboard_refund_stops_refunds_up_to_twice_its_amount(long minor, String state) {
+    void refund_needs_review_if_dashboard_refund_covers_half_of_it(long minor, String state) {
         refundInDashboard();
 
         assertThat(turn(books.accept(minor))).isEqualTo(state);
@@ -47,7 +47,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_included_in_seen_balance_is_not_duplicate() {
+    void dashboard_refund_that_caller_knew_about_is_not_duplicate() {
         refundInDashboard();
 
         turn(requestHavingSeen(Requester.SHOP, 3_000, 7_000));
@@ -57,7 +57,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void seen_balance_does_not_cover_later_external_refund() {
+    void dashboard_refund_that_caller_did_not_know_about_triggers_review() {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, 3_000, 7_000);
         refundInDashboard();
@@ -81,7 +81,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_refund_counts_as_external_for_shop() {
+    void shop_refund_needs_review_after_similar_refund_by_operator() {
         turn(books.askAsOperator(3_000));
 
         assertPossibleDuplicate(books.accept(3_490));
@@ -95,7 +95,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void other_requesters_open_refund_counts_until_cancelled() {
+    void refund_waits_in_review_until_operator_cancels_similar_refund() {
         long desk = requestHavingSeen(DESK, 3_000, 10_000);
         long shop = books.accept(3_000);
         assertPossibleDuplicate(shop);
@@ -116,7 +116,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void already_paid_decision_leaves_difference_to_operator() {
+    void operator_can_refund_difference_after_marking_refund_already_paid() {
         long job = alreadyPaid(3_490);
 
         turn(requestHavingSeen(DESK, 490, 7_000));
@@ -130,7 +130,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3000, 0", "3490, 490"})
-    void unpaid_difference_stays_in_inbox(long minor, long difference) {
+    void refund_marked_already_paid_stays_in_inbox_if_customer_underpaid(long minor, long difference) {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, minor, 7_000);
         refundInDashboard();
@@ -143,7 +143,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void already_paid_decision_opens_case_if_money_returns() {
+    void operator_is_alerted_if_refund_marked_already_paid_is_returned() {
         alreadyPaid(3_490);
         turn(requestHavingSeen(DESK, 490, 7_000));
 
@@ -155,7 +155,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void later_refund_does_not_hide_returned_money() {
+    void later_refund_does_not_hide_that_dashboard_refund_failed() {
         alreadyPaid(3_000);
         assertThat(turn(requestHavingSeen(DESK, 4_000, 7_000))).isEqualTo("succeeded");
 
@@ -165,7 +165,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void already_paid_decision_can_repeat_after_new_dashboard_refund() {
+    void refund_can_be_marked_already_paid_again_after_new_dashboard_refund() {
         long job = alreadyPaid(3_000);
         failDashboardRefund();
         refundInDashboard();
@@ -176,7 +176,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void cancelled_refund_no_longer_counts_as_seen() {
+    void dashboard_refund_is_not_mistaken_for_known_refund_since_cancelled() {
         long shop = books.accept(3_000);
         long desk = requestHavingSeen(DESK, 3_000, 7_000);
         store.cancels.cancel(store.rows.key(shop));
@@ -187,7 +187,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void both_owed_decision_on_payout_does_not_allow_send() {
+    void duplicate_check_waived_for_manual_payout_still_applies_to_send() {
         turn(books.accept(3_000));
         long job = books.accept(3_000);
         putInReview(job);
@@ -200,7 +200,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void already_paid_decision_reads_payment_first() {
+    void provider_is_checked_before_refund_is_marked_already_paid() {
         long job = failed();
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
@@ -215,7 +215,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"SINGLE", "BULK"})
-    void both_owed_decision_sends_refund(Resolutions.DecisionMode mode) {
+    void possible_duplicate_is_sent_once_operators_confirm_both_are_owed(Resolutions.DecisionMode mode) {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -230,7 +230,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void both_owed_decision_does_not_cover_later_refunds() {
+    void approved_duplicate_needs_review_again_after_another_dashboard_refund() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -254,7 +254,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void outdated_proposal_stops_send_until_new_decision() {
+    void refund_is_not_sent_while_operators_proposal_is_unapproved() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -281,7 +281,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"1500, [paid_twice]", "1499, []"})
-    void later_dashboard_refund_of_at_least_half_opens_case(long minor, String cases) {
+    void later_dashboard_refund_of_half_our_amount_alerts_operator(long minor, String cases) {
         turn(books.accept(3_000));
 
         books.tell(provider.event(provider.make(null, minor), DashboardProvider.Form.FULL));
@@ -291,7 +291,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_has_at_most_one_paid_twice_case() {
+    void payment_has_at_most_one_open_double_refund_alert() {
         turn(books.accept(1_500));
         turn(books.accept(1_500));
 
@@ -304,7 +304,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_after_operators_replacement_opens_case() {
+    void dashboard_refund_after_operator_replaced_failed_refund_raises_alert() {
         failed();
         rejection = null;
         assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");

@@ -60,7 +60,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void later_file_moves_refund_only_from_unknown_payment() {
+    void later_settlement_file_reassigns_refund_only_if_payment_was_unknown() {
         String id = provider.make(null, 3_000).id;
         books.register().importLine(line(id, "unknown", "charge-unknown"));
         store.paymentIntake.register(new Payment(
@@ -77,7 +77,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void line_with_only_charge_id_is_looked_up() {
+    void settlement_line_with_only_charge_id_is_looked_up() {
         books.register().importLine(line(provider.make(null, 3_000).id, "charge-" + provider.name));
         silent = true;
         books.lookUp();

@@ -69,7 +69,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void unconfirmed_refund_reduces_balance_until_lookup() {
+    void dashboard_refund_reduces_balance_until_provider_confirms_it_failed() {
         books.register();
         Refund refund = byHand(3_000);
         assertThat(books.entries()).containsExactly("reported 3000");
@@ -123,7 +123,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void thin_webhook_is_looked_up_to_find_payment() {
+    void webhook_without_payment_id_triggers_lookup_to_find_payment() {
         books.register().tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
         books.lookUp();
@@ -159,7 +159,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void linking_external_refund_needs_matching_amount_and_payment() {
+    void operator_can_link_dashboard_refund_only_if_amount_and_payment_match() {
         long job = books.register().accept(3_000);
         Refund same = byHand(3_000);
         Refund larger = byHand(4_000);
@@ -185,7 +185,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void linking_unconfirmed_refund_needs_matching_amount_and_payment() {
+    void operator_cannot_link_unconfirmed_refund_with_other_amount_or_payment() {
         long job = books.register().accept(500);
         byHand(500);
         books.lookUp();
@@ -202,7 +202,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void second_refund_under_same_idempotency_key_opens_case() {
+    void second_refund_under_same_idempotency_key_alerts_operator() {
         books.turn(books.register().accept(6_000));
         books.tell(provider.event(provider.make(provider.refunds.getFirst().key, 6_000), Form.WITHOUT_KEY));
 
@@ -214,7 +214,7 @@ class ExternalRefundsTest {
 
     /** It once did, and with hundreds of refunds those reads delayed every response, so that more webhooks came first. */
     @Test
-    void early_webhook_causes_no_extra_payment_read() {
+    void webhook_before_response_does_not_cause_extra_payment_fetch() {
         long first = books.register().accept(3_000);
         losesResponses = true;
         books.turn(first);
@@ -232,7 +232,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void late_success_does_not_undo_return() {
+    void late_success_response_does_not_erase_earlier_failure_webhook() {
         Fence fence = store.newClaim();
         String id = "pr-" + fence.jobId();
         Reports.hint(store, new ReportedRefund(id, List.of(), null, Status.FAILED));

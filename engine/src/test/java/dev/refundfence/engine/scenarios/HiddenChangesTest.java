@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class HiddenChangesTest extends ReadablePayment {
     @Test
-    void slow_success_response_does_not_hide_pending_status() {
+    void slow_success_response_does_not_hide_that_refund_is_pending_again() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -36,7 +36,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void late_success_webhook_does_not_hide_pending_status() {
+    void late_success_webhook_does_not_hide_that_refund_is_pending_again() {
         duringSend = () -> {
             var refund = provider.refunds.getFirst();
             var older = provider.event(refund, DashboardProvider.Form.FULL);
@@ -52,7 +52,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void slow_pending_lookup_after_success_triggers_another_lookup() {
+    void succeeded_refund_is_rechecked_when_slow_lookup_says_pending() {
         List<OutflowLookups.Claim> slow = new ArrayList<>();
         duringSend = () -> {
             books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
@@ -76,7 +76,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_triggers_read_that_finds_return() {
+    void checking_dashboard_refund_reveals_that_our_refund_was_returned() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -87,7 +87,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void expected_refunded_total_excludes_reported_return() {
+    void refund_reported_as_returned_is_left_out_of_expected_total() {
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
@@ -98,7 +98,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_still_read_after_case_is_accepted() {
+    void unreachable_payment_is_still_polled_after_operators_accept_alert() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -121,7 +121,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_list_reveals_every_change_back_to_pending() {
+    void operator_is_alerted_whenever_succeeded_refund_is_listed_as_pending() {
         turn(books.accept(3_000));
 
         for (Status status : List.of(Status.PENDING, Status.SUCCEEDED, Status.PENDING)) {

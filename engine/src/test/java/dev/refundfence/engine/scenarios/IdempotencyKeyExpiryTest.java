@@ -53,7 +53,7 @@ class IdempotencyKeyExpiryTest {
     }
 
     @Test
-    void key_that_expired_during_pause_is_not_resent() {
+    void refund_is_not_resent_if_key_expired_during_pause() {
         long job = toBeSentAgain();
         store.rows.pauseSends("maintenance");
         try {
@@ -68,7 +68,7 @@ class IdempotencyKeyExpiryTest {
     }
 
     @Test
-    void unexpired_idempotency_key_is_resent() {
+    void refund_is_resent_while_idempotency_key_is_valid() {
         long job = toBeSentAgain();
         store.rows.advanceTime(job, "1 HOUR");
         Fence again = claimed(job, NextAction.SEND);

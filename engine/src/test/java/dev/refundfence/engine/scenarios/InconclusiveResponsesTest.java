@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InconclusiveResponsesTest extends ReadablePayment {
 
     @Test
-    void interrupted_read_with_lower_total_is_retried() {
+    void interrupted_payment_fetch_is_retried_if_refunded_total_dropped() {
         long paid = books.accept(3_000);
         assertThat(turn(paid)).isEqualTo("succeeded");
         answer = new PaymentRead.NoResponse(
@@ -40,7 +40,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void unexplained_refunded_total_counts_until_dismissed() {
+    void unexplained_refunded_total_reduces_balance_until_operators_dismiss_it() {
         var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
         answer = new PaymentRead.Described(
                 new Money(OnePayment.CAPTURED, "EUR"),
@@ -59,7 +59,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_read_of_lost_dispute_fails_no_refund() {
+    void stale_response_showing_lost_dispute_does_not_fail_refund() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         books.show(dispute(Dispute.Status.WON));
         long job = books.accept(2_000);
@@ -90,7 +90,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void finds_return_missing_from_truncated_list() {
+    void returned_refund_is_detected_even_if_providers_list_is_truncated() {
         long paid = books.accept(3_000);
         turn(paid);
         provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
@@ -105,7 +105,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(longs = {500, 3_500, 4_000})
-    void poll_reads_payment_only_if_refunded_total_differs(long total) {
+    void polling_fetches_payment_only_if_providers_refunded_total_differs(long total) {
         boolean cameBack = total == 500;
         long paid = books.accept(3_000);
         turn(paid);
@@ -124,7 +124,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_confirmed_refund_awaits_provider_confirmation() {
+    void double_refund_is_flagged_before_provider_verifies_manually_confirmed_refund() {
         rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
@@ -147,7 +147,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_entered_id_of_non_refund_opens_case() {
+    void operator_is_alerted_if_entered_id_is_not_a_refund() {
         rejection = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -160,7 +160,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void unknown_dispute_reversal_triggers_read_at_registration() {
+    void reversal_of_unknown_chargeback_is_checked_once_payment_is_registered() {
         String late = provider.name + "-late";
         disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
         books.importChargeback(
@@ -175,7 +175,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void unknown_dispute_reversal_triggers_payment_read() {
+    void reversal_of_unknown_chargeback_is_checked_with_provider() {
         disputes = List.of(dispute(Dispute.Status.LOST));
         books.importChargeback(new ReportedRefund(
                 "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
@@ -186,7 +186,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void won_dispute_reversal_triggers_payment_read() {
+    void chargeback_reversal_for_won_dispute_is_checked_with_provider() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         disputes = List.of(dispute(Dispute.Status.WON));
         books.show(disputes.getFirst());
@@ -219,7 +219,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_read_when_dismissed_refund_moves_elsewhere() {
+    void payment_is_rechecked_when_dismissed_chargeback_moves_to_another_payment() {
         books.importChargeback(
                 new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
@@ -234,7 +234,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void confirmed_non_refund_opens_case_only_for_other_payment(boolean ofAnother) {
+    void wrongly_confirmed_refund_alerts_operator_only_if_from_another_payment(boolean ofAnother) {
         books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
         confirm(OutflowKind.REFUND);
         restOf = ofAnother ? "another" : provider.name;

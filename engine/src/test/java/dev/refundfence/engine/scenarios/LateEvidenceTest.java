@@ -67,7 +67,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void trusted_webhook_decides_when_provider_has_no_lookup() {
+    void trusted_webhook_completes_refund_when_provider_has_no_lookup() {
         send(new Unknown("http_500"));
         provider.cannotLookUp();
         assertThat(lookUp(success)).isEqualTo("rescheduled");
@@ -77,7 +77,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void confirmed_return_restores_refundable_balance() {
+    void balance_is_restored_once_provider_confirms_refund_was_returned() {
         send(success);
         store.storeWebhook(job, failure, false);
 
@@ -86,7 +86,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void unconfirmed_return_opens_case_after_time_limit() {
+    void failure_webhook_that_lookups_never_confirm_alerts_operator() {
         send(success);
         store.storeWebhook(job, failure, false);
         assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
@@ -100,7 +100,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void second_success_during_send_is_not_ignored() {
+    void webhook_for_second_refund_during_send_reduces_balance() {
         succeedsWhileTelling(new Succeeded("second-" + job));
 
         assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
@@ -108,14 +108,14 @@ class LateEvidenceTest {
     }
 
     @Test
-    void return_reported_during_completion_is_looked_up() {
+    void failure_webhook_that_arrives_during_send_is_looked_up() {
         succeedsWhileTelling(failure);
 
         assertThat(lookUpOutflow(failure)).isEqualTo("returned");
     }
 
     @Test
-    void reported_return_is_rechecked_after_stale_lookup() {
+    void failure_webhook_is_rechecked_after_stale_lookup_shows_success() {
         send(new Unknown("http_500"));
         store.storeWebhook(job, failure, false);
 
@@ -124,7 +124,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void success_after_failure_is_left_to_operator() {
+    void declined_refund_that_later_succeeds_is_left_to_operator() {
         send(new Declined("card_gone"));
         store.storeWebhook(job, success, false);
 

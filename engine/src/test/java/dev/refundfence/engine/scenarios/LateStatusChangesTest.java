@@ -42,7 +42,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_refund_counts_again_after_new_success_report() {
+    void dismissed_refund_reduces_balance_again_after_success_webhook() {
         refundInDashboard();
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
@@ -52,7 +52,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_dispute_counts_again_after_newer_loss_event() {
+    void dismissed_chargeback_reduces_balance_again_after_newer_webhook() {
         Instant now = Instant.now();
         books.inbox.store(books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
@@ -65,7 +65,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void second_dashboard_refund_reveals_return_of_first() {
+    void second_dashboard_refund_reveals_that_first_one_failed() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
 
@@ -76,7 +76,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void matching_refunded_total_during_send_triggers_read() {
+    void returned_refund_is_detected_although_new_refund_keeps_total_unchanged() {
         long first = books.accept(3_000);
         turn(first);
         duringSend = () -> {
@@ -92,7 +92,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void failure_listed_before_slow_success_is_rechecked() {
+    void slow_success_response_does_not_hide_that_refund_already_failed() {
         duringSend = () -> {
             provider.refunds.getFirst().status = Status.FAILED;
             hint(3_000);
@@ -107,7 +107,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void accepted_over_refund_case_reopens_when_refund_arrives() {
+    void over_refund_alert_reopens_when_pending_refund_succeeds() {
         turn(books.accept(10_000));
         change(0, Status.PENDING);
         provider.make(null, 10_000);
@@ -146,7 +146,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void second_return_frees_balance_after_lookup_confirmed_success() {
+    void balance_is_freed_when_reinstated_refund_fails_again() {
         confirmAfterReturn();
         provider.refunds.getFirst().status = Status.SUCCEEDED;
         books.lookUp();
@@ -159,7 +159,7 @@ class LateStatusChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"FULL, false", "FULL, true", "THIN, false"})
-    void possibly_stale_failure_keeps_balance_and_alerts_once(DashboardProvider.Form form, boolean isProof) {
+    void possibly_stale_failure_webhook_alerts_once_without_freeing_balance(DashboardProvider.Form form, boolean isProof) {
         confirmAfterReturn();
 
         books.inbox.store(
@@ -176,7 +176,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void persistent_failure_after_operator_confirmation_alerts_once() {
+    void alerts_once_if_provider_still_shows_manually_confirmed_refund_failed() {
         confirmAfterReturn();
 
         store.rows.backdateHints(provider.name, "2 HOUR");
@@ -191,7 +191,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void late_reports_of_old_return_do_not_free_balance() {
+    void outdated_failure_webhook_does_not_free_balance_of_succeeded_refund() {
         confirmAfterReturn();
         var refund = provider.refunds.getFirst();
         var oldFailure = provider.event(refund, DashboardProvider.Form.FULL);
@@ -232,7 +232,7 @@ class LateStatusChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"event, true", "file, true", "file, false"})
-    void dispute_win_flags_caller_reported_loss_in_any_order(String source, boolean winFirst) {
+    void operator_is_alerted_if_won_dispute_contradicts_callers_chargeback(String source, boolean winFirst) {
         Runnable win = source.equals("event")
                 ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))
                 : () -> books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
@@ -246,7 +246,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void case_for_unpaid_customer_stays_open() {
+    void operators_cannot_dismiss_alert_while_customer_is_unpaid() {
         shortfall();
 
         proposeToAcceptCases();
@@ -255,7 +255,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void reopened_dismissed_dispute_counts_when_lost_again() {
+    void dismissed_dispute_reduces_balance_when_reopened_and_lost_again() {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
             books.show(dispute(status));
         }
@@ -267,7 +267,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void second_loss_event_restores_dismissed_dispute() {
+    void dismissed_chargeback_is_restored_by_new_webhook_but_not_polling() {
         books.show(dispute(Dispute.Status.LOST));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         Instant lostAgain = books.transactions.read(DatabaseClock::read);
@@ -281,7 +281,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void return_under_different_id_is_found_by_idempotency_key() {
+    void returned_refund_with_different_id_is_matched_by_idempotency_key() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;

@@ -63,7 +63,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void payment_is_read_before_each_send() {
+    void existing_refunds_are_listed_before_each_send() {
         assertThat(List.of(turn(books.accept(3_000)), turn(books.accept(3_000))))
                 .containsOnly("succeeded");
         assertThat(reads).isEqualTo(2);
@@ -71,7 +71,7 @@ class ListOnlyProviderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"failed", "rejected", "conflict"})
-    void unreported_pending_refund_stops_retry(String first) {
+    void pending_dashboard_refund_without_webhook_stops_callers_retry(String first) {
         switch (first) {
             case "failed" -> {
                 rejects = true;
@@ -93,7 +93,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void unreported_refund_stops_operator_refund() {
+    void dashboard_refund_without_webhook_stops_refund_requested_by_operator() {
         provider.make(null, 3_000);
 
         assertThat(stateAfterLookups(books.askAsOperator(3_000))).isEqualTo("manual_review");
@@ -115,7 +115,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void unreported_refund_stops_delayed_refund() {
+    void dashboard_refund_without_webhook_stops_our_delayed_refund() {
         long job = books.accept(3_000);
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 11 MINUTE WHERE id = " + job);
         provider.make(null, 3_000);
@@ -124,7 +124,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void retry_waits_for_unmatched_line_without_refund_list() {
+    void unmatched_settlement_line_stops_retry_if_refunds_cannot_be_listed() {
         ways = List.of(LookupWay.PROVIDER_ID);
         books.accept(10_001);
         books.importLine(new ReportedRefund(
@@ -135,7 +135,7 @@ class ListOnlyProviderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dashboard_refund_under_unsent_refunds_key_stops_send(boolean ofThisPayment) {
+    void dashboard_refund_carrying_key_of_another_refund_still_stops_send(boolean ofThisPayment) {
         String payment = ofThisPayment ? provider.name : "other-" + provider.name;
         store.paymentIntake.register(new Payment(
                 StoreFixture.SHOP,
@@ -152,7 +152,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void unreported_replacement_of_failed_dashboard_refund_stops_send() {
+    void send_stops_if_failed_dashboard_refund_was_silently_redone() {
         var failed = provider.make(null, 3_000);
         failed.status = Status.FAILED;
         books.tell(provider.event(failed, DashboardProvider.Form.FULL));
@@ -162,7 +162,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void unmatched_line_triggers_read_despite_overdue_lookup() {
+    void unmatched_settlement_line_stops_send_even_after_its_lookup_deadline() {
         books.importLine(new ReportedRefund(
                 provider.make(null, 3_000).id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
         store.rows.execute("UPDATE outflows SET overdue = TRUE WHERE provider_account = '" + provider.name + "'");

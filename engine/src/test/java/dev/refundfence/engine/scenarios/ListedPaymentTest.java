@@ -49,7 +49,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void decline_suggesting_external_refund_is_checked_in_list() {
+    void refunds_are_listed_when_decline_suggests_dashboard_refund() {
         hint = new PaymentHint(List.of(), new Money(0, "EUR"));
         provider.make(null, 10_000);
         rejected();
@@ -61,7 +61,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void listed_external_refund_stops_manual_payout() {
+    void dashboard_refund_found_in_providers_list_stops_manual_payout() {
         long job = rejected();
         provider.make(null, 2_000);
 
@@ -73,7 +73,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void listed_return_with_only_idempotency_key_is_looked_up() {
+    void failed_refund_listed_with_only_idempotency_key_is_looked_up() {
         var outside = provider.make(null, 2_000);
         books.tell(provider.event(outside, DashboardProvider.Form.FULL));
         books.lookUp();

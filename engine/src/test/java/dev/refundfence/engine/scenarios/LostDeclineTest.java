@@ -70,7 +70,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "REQUEST_IS_LOST RESPONSE_IS_LOST"})
-    void lost_message_before_top_up_keeps_refund_waiting(String faults) {
+    void refund_waits_for_stripe_top_up_despite_lost_response(String faults) {
         inject(faults);
 
         work();
@@ -83,7 +83,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "RESPONSE_IS_LOST REQUEST_IS_LOST"})
-    void lost_message_after_top_up_does_not_stop_refund(String faults) {
+    void refund_is_paid_once_after_top_up_despite_lost_response(String faults) {
         work();
         topUp();
         inject(faults);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualPayoutTest extends ReadablePayment {
 
     @Test
-    void finishes_refund_and_stops_shops_retry() {
+    void payout_finishes_refund_and_sends_shops_retry_to_review() {
         long job = failed();
         rejection = null;
 
@@ -42,7 +42,7 @@ class ManualPayoutTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void is_stopped_by_the_shops_retry(boolean isRetryPaid) {
+    void payout_is_rejected_if_shop_already_retried_refund(boolean isRetryPaid) {
         long job = failed();
         rejection = null;
         long retry = books.accept(3_000);
@@ -75,7 +75,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void is_stopped_by_unreported_refund_at_provider() {
+    void payout_is_rejected_if_provider_lists_unknown_dashboard_refund() {
         long job = failed();
         provider.make(null, 2_000);
 
@@ -85,7 +85,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void is_rechecked_until_payout_is_confirmed() {
+    void proposed_payout_is_rechecked_for_new_disputes_and_dashboard_refunds() {
         long job = failed();
         assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
 
@@ -101,7 +101,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void approval_reads_the_payment_again() {
+    void approving_payout_checks_payment_with_provider_again() {
         long job = failed();
         var proposed = (ResolutionResult.AwaitingApproval) proposeTransfer(job);
         disputes = List.of(dispute(Dispute.Status.OPEN));
@@ -112,7 +112,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void requires_complete_payment_read() {
+    void payout_is_rejected_if_provider_cannot_fully_verify_payment() {
         long job = failed();
 
         for (PaymentRead useless : List.of(
@@ -137,7 +137,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void opens_no_case_after_both_owed_decision() {
+    void payout_raises_no_alert_after_operators_confirm_both_are_owed() {
         long job = failed();
         refundInDashboard();
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
@@ -149,7 +149,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void recorded_payout_counts_before_payment_is_verified() {
+    void recorded_payout_reduces_balance_even_if_provider_is_unavailable() {
         answer = new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         var proposed = (ResolutionResult.AwaitingApproval)
                 books.resolutions.propose(transferOf(3_000), Resolutions.DecisionMode.SINGLE);
@@ -164,7 +164,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_before_the_approval_opens_a_case() {
+    void dashboard_refund_before_payout_is_approved_alerts_operator() {
         long job = failed();
         proposeTransfer(job);
         refundInDashboard();
@@ -177,7 +177,7 @@ class ManualPayoutTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void bounced_payout_opens_case(boolean hasOtherMoney) {
+    void bounced_payout_alerts_operator_that_customer_is_unpaid(boolean hasOtherMoney) {
         long job = failed();
         if (hasOtherMoney) {
             refundInDashboard();
@@ -191,7 +191,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_afterward_opens_a_case() {
+    void dashboard_refund_after_payout_alerts_operator() {
         books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
 
         refundInDashboard();

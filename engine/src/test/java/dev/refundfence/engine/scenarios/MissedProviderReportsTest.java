@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class MissedProviderReportsTest extends ReadablePayment {
 
     @Test
-    void previously_disproved_return_is_looked_up_again() {
+    void refund_reported_as_returned_is_rechecked_despite_earlier_false_alarm() {
         long job = books.accept(3_000);
         turn(job);
         var paid = provider.refunds.getFirst();
@@ -44,7 +44,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void operator_confirmed_total_is_polled_until_itemized() {
+    void payment_is_polled_until_provider_lists_refunds_behind_confirmed_total() {
         hint(3_000);
         confirm(OutflowKind.UNEXPLAINED);
         answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
@@ -63,7 +63,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void ignored_entry_counts_once_it_proves_to_be_refund() {
+    void ignored_transaction_reduces_balance_once_provider_shows_it_as_refund() {
         var entry = provider.make(null, 3_000);
         showsNoRefund = true;
         books.tell(provider.event(entry, DashboardProvider.Form.FULL));
@@ -106,7 +106,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_waits_for_check_of_zero_total() {
+    void manual_payout_waits_until_webhook_of_unknown_amount_is_checked() {
         long job = failed();
         provider.make(null, 3_000);
 
@@ -118,7 +118,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void lower_refunded_total_reveals_returned_refund() {
+    void drop_in_providers_refunded_total_reveals_returned_refund() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -146,7 +146,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void return_overruled_by_operators_is_still_looked_up() {
+    void failure_webhook_overruled_by_operators_is_still_looked_up() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -159,7 +159,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void external_total_reported_while_refund_pending_opens_case() {
+    void dashboard_refund_while_ours_is_pending_alerts_operator() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -174,7 +174,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_opens_case_only_from_half_our_amount() {
+    void dashboard_refunds_alert_operator_once_they_reach_half_our_refund() {
         long job = books.accept(3_000);
         turn(job);
         var later = provider.make(null, 1_000);
@@ -192,7 +192,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void zero_total_reported_during_read_stops_send() {
+    void payment_webhook_that_arrives_while_fetching_payment_stops_send() {
         long job = books.accept(3_000);
         duringRead = () -> {
             provider.make(null, 3_000);
@@ -204,7 +204,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void succeeded_refund_that_is_pending_again_opens_case() {
+    void succeeded_refund_that_is_pending_again_alerts_operator() {
         turn(books.accept(3_000));
         var paid = provider.refunds.getFirst();
         paid.status = Status.PENDING;
@@ -219,7 +219,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void duplicate_case_stays_open_when_pending_refund_succeeds() {
+    void double_refund_alert_stays_open_when_pending_refund_succeeds() {
         long job = books.accept(3_000);
         turn(job);
         change(provider.refunds.getFirst(), Status.PENDING);
@@ -239,7 +239,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void operator_confirmed_refund_is_polled_until_final_lookup() {
+    void polling_of_manually_confirmed_refund_ends_only_after_provider_responds() {
         var refund = provider.make(null, 3_000);
         books.tell(provider.event(refund, DashboardProvider.Form.FULL));
         confirm(OutflowKind.REFUND);
@@ -254,7 +254,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void possibly_stale_success_does_not_clear_pending_report() {
+    void refund_is_still_polled_when_success_response_contradicts_pending_webhook() {
         long job = books.accept(3_000);
         var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         books.tell(provider.event("bounced", ours, Status.PENDING, DashboardProvider.Form.FULL));
@@ -267,7 +267,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void confirmed_pending_refund_is_not_reclassified_as_non_refund() {
+    void pending_refund_still_counts_if_provider_later_denies_it() {
         var refund = provider.make(null, 3_000);
         change(refund, Status.PENDING);
 
@@ -289,7 +289,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void mistyped_id_is_detected_after_long_outage() {
+    void mistyped_refund_id_is_detected_after_long_provider_outage() {
         rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         turn(job);
@@ -305,7 +305,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void earlier_settlement_line_opens_case_when_matched_late() {
+    void settlement_line_matched_after_our_send_raises_double_refund_alert() {
         var outside = new DashboardProvider.Refund("re-unlisted", null, 3_000);
         books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");

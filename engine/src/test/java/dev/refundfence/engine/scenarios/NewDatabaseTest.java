@@ -30,7 +30,7 @@ class NewDatabaseTest {
 
     @ParameterizedTest
     @CsvSource({"stripe, 3000", "stripe, 10000", "paypal, 3000", "paypal, 10000", "mollie, 3000", "mollie, 10000"})
-    void forgotten_key_is_not_paid_again(String provider, long amount) throws IOException {
+    void refund_is_not_paid_again_after_database_is_emptied(String provider, long amount) throws IOException {
         assertFoundOnEmptyDatabase(provider, List.of(amount));
     }
 
@@ -40,7 +40,7 @@ class NewDatabaseTest {
      */
     @ParameterizedTest
     @CsvSource({"stripe, 2000", "stripe, 7000", "paypal, 2000", "paypal, 7000"})
-    void second_forgotten_key_is_not_paid_again(String provider, long secondAmount) throws IOException {
+    void two_refunds_are_not_paid_again_after_database_is_emptied(String provider, long secondAmount) throws IOException {
         assertFoundOnEmptyDatabase(provider, List.of(3_000L, secondAmount));
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutdatedDecisionTest extends ReadablePayment {
 
     @Test
-    void provider_list_lowers_operator_confirmed_settlement_amount() {
+    void providers_lower_amount_overrides_settlement_line_confirmed_by_operators() {
         var byHand = provider.make(null, 3_000);
         books.importLine(
                 new ReportedRefund(byHand.id, List.of(provider.name), new Money(4_000, "EUR"), Status.SUCCEEDED));
@@ -39,7 +39,7 @@ class OutdatedDecisionTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void provider_list_lowers_amount_entered_by_operators(boolean listedBefore) {
+    void providers_lower_refund_amount_overrides_amount_entered_by_operators(boolean listedBefore) {
         var byHand = provider.make(null, 3_000);
         long other = books.accept(4_000);
         if (listedBefore) {
@@ -73,7 +73,7 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
-    void new_chargeback_in_file_invalidates_operators_view() {
+    void chargeback_in_settlement_file_makes_open_review_page_outdated() {
         String dispute = "dp-" + provider.name;
         books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);

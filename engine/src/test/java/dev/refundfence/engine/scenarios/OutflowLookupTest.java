@@ -112,7 +112,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void unverifiable_return_opens_case_after_one_day() {
+    void unverifiable_failure_webhook_alerts_operator_after_one_day() {
         ways = List.of();
         long job = comesBack();
         books.lookUp();
@@ -129,7 +129,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT"})
-    void refund_unknown_to_provider_is_dropped_only_if_imported(LookupWay way) {
+    void refund_unknown_to_provider_is_dropped_only_if_from_settlement_file(LookupWay way) {
         ways = List.of(way);
         byHand(500);
         books.tell(provider.event(new Refund("re-signed", null, 3_000), Form.FULL));
@@ -147,7 +147,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void unverifiable_external_refund_opens_case_after_one_day() {
+    void unverifiable_dashboard_refund_alerts_operator_after_one_day() {
         ways = List.of(LookupWay.MERCHANT_REFERENCE);
         byHand(3_000);
 
@@ -186,7 +186,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void reported_id_completes_refund_missing_from_list() {
+    void refund_missing_from_providers_list_is_found_by_webhooks_id() {
         listHidesAll = true;
         scripted = DashboardProvider.silence();
         long job = books.accept(3_000);
@@ -217,7 +217,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void change_during_lookup_triggers_another_lookup() {
+    void webhook_during_lookup_triggers_another_lookup() {
         Refund refund = byHand(3_000);
         ProviderEvent success = provider.event(refund, Form.FULL);
         OutflowLookups.Claim slow = claim(refund).orElseThrow();
@@ -244,7 +244,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void concurrent_claims_have_one_winner() {
+    void only_one_concurrent_worker_can_claim_a_lookup() {
         Refund refund = byHand(3_000);
 
         List<Boolean> granted =
@@ -254,7 +254,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void retry_after_delays_all_lookups_at_provider() {
+    void retry_after_header_delays_all_lookups_at_provider() {
         Refund newest = byHand(3_000);
         scripted = new ProviderResult(new ProviderOutcome.NotSent("rate_limited", Duration.ofMinutes(50)), null);
 
@@ -267,7 +267,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void lookups_continue_and_can_close_open_case() {
+    void alert_closes_when_later_lookup_confirms_refund() {
         byHand(3_000);
         scripted = DashboardProvider.silence();
         books.aDayPasses();
@@ -282,7 +282,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void return_waits_while_unconfirmed_send_could_pay_again() {
+    void refund_is_not_marked_returned_while_timed_out_send_could_pay() {
         key = new ProviderContract.KeyPromise(
                 ProviderContract.Alphabet.LETTERS_AND_DIGITS,
                 32,
@@ -306,7 +306,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void known_refund_counts_despite_unregistered_payment_id() {
+    void settlement_line_with_unregistered_payment_id_still_updates_known_refund() {
         Refund refund = byHand(1_000);
 
         books.importLine(line(refund, "charge-" + provider.name, 3_000));

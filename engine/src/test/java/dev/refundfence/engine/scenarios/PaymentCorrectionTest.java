@@ -86,7 +86,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void read_of_old_payment_id_does_not_allow_send() {
+    void refund_is_not_sent_if_payment_id_changes_during_check() {
         provider.make(null, 3_000);
         registrations.register(payment(wrongId, euros(10_000)));
         long job = accepted("paid-in-the-dashboard", 3_000);
@@ -98,7 +98,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void operator_override_does_not_apply_to_corrected_id(boolean decidesFirst) {
+    void refund_needs_new_review_after_payment_id_is_corrected(boolean decidesFirst) {
         captured = 9_000;
         registrations.register(payment(wrongId, euros(10_000)));
         long job = accepted("waits", 3_000);
@@ -157,7 +157,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void declined_refunds_allow_id_change_but_not_currency() {
+    void payment_id_but_not_currency_can_change_after_failed_refund() {
         rejectedLater();
 
         assertRejectedWhole(
@@ -171,7 +171,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void late_payout_under_old_id_stops_replacement_refund() {
+    void late_refund_under_old_payment_id_stops_replacement_refund() {
         DashboardProvider.Refund rejected = rejectedLater();
         correct(10_000);
         long again = accepted("again", 3_000);
@@ -207,7 +207,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_change_after_history_is_declared() {
+    void payment_id_cannot_change_after_earlier_refunds_are_imported() {
         isReadable = false;
         registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
 
@@ -215,7 +215,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_change_after_history_completes_refund() {
+    void payment_id_cannot_change_after_import_marks_refund_as_paid() {
         DashboardProvider.Refund old = provider.make(null, 3_000);
         register();
         long job = accepted("old", 3_000);
@@ -261,7 +261,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_above_corrected_amount_waits_for_increase() {
+    void refund_waits_in_review_while_it_exceeds_corrected_captured_amount() {
         register();
         long job = accepted("waits", 3_000);
 
@@ -291,7 +291,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_requested_by_provider_id_ignores_id_correction() {
+    void payment_id_cannot_change_if_refund_was_requested_with_it() {
         String wrong = key("wrong");
         registrations.register(payment(wrong, euros(10_000)));
         assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))

@@ -34,7 +34,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void possibly_stale_lookup_does_not_overturn_failure() {
+    void failed_refund_stays_failed_if_possibly_stale_lookup_shows_success() {
         var first = returned();
         visibilityDelay = Duration.ofHours(1);
         first.status = Status.SUCCEEDED;
@@ -49,7 +49,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void unverifiable_success_after_failure_opens_case() {
+    void unverifiable_success_webhook_for_failed_refund_alerts_operator() {
         var first = returned();
         unanswered = first.id;
         books.tell(provider.event("late", first, Status.SUCCEEDED, DashboardProvider.Form.FULL));
@@ -60,7 +60,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void list_confirms_dashboard_refund_unless_failure_was_reported() {
+    void providers_list_confirms_dashboard_refund_unless_webhook_reported_failure() {
         provider.make(null, 100);
         var doubted = provider.make(null, 200);
         books.tell(provider.event("failed", doubted, Status.FAILED, DashboardProvider.Form.FULL));
@@ -82,7 +82,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void requested_read_blocks_sends_and_payouts_until_done() {
+    void sends_and_manual_payouts_wait_until_changed_payment_is_fetched() {
         long job = failed();
         hint(0);
         duringRead = () -> hint(0);
@@ -112,7 +112,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
 
     /** As at PayPal for a capture without an order: every read is too short, so a request for a read would never end. */
     @Test
-    void partial_list_without_new_refunds_clears_read_request() {
+    void incomplete_provider_list_without_new_refunds_does_not_block_send() {
         var query = new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null);
 
         books.inbox.followUpIncompleteList(

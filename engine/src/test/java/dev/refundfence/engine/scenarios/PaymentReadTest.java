@@ -131,7 +131,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refund_already_listed_is_looked_up_not_sent() {
+    void refund_that_provider_already_lists_is_completed_without_sending() {
         long job = books.accept(3_000);
         provider.make(store.rows.job(job).getProviderKey(), 3_000);
         answer = shown(OnePayment.CAPTURED, null, RefundCoverage.CONTAINS_THIS_REFUND);
@@ -142,7 +142,7 @@ class PaymentReadTest {
 
     @ParameterizedTest
     @CsvSource({"500, succeeded", "1500, manual_review possible_duplicate", "10000, paid_another_way dispute_lost"})
-    void newly_found_chargeback_counts_as_external_money(long lostMinor, String result) {
+    void chargeback_found_before_send_reduces_refundable_balance(long lostMinor, String result) {
         disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(lostMinor, "EUR"), null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo(result);
@@ -151,7 +151,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void operator_override_covers_only_problem_shown() {
+    void operator_must_override_each_problem_with_payment_separately() {
         answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
         long job = books.accept(3_000);
 
@@ -164,7 +164,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void failed_read_stops_send_and_honors_retry_after() {
+    void failure_to_fetch_payment_delays_send_and_honors_retry_after() {
         answer = new PaymentRead.NoResponse(new NotSent("busy", Duration.ofMinutes(5)));
         long job = books.accept(3_000);
 
@@ -188,7 +188,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void reported_total_counts_until_its_refunds_are_listed() {
+    void refunded_total_from_webhook_reduces_balance_until_refunds_are_listed() {
         provider.make(null, 2_000);
         hint(new Money(2_000, "EUR"));
         long job = books.accept(3_000);
@@ -202,7 +202,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void reported_total_counts_only_above_our_refunds() {
+    void refunded_total_from_webhook_counts_only_beyond_our_own_refunds() {
         turn(books.accept(3_000));
 
         hint(new Money(3_000, "EUR"));
@@ -214,7 +214,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void unexplained_total_stops_sends_and_opens_case() {
+    void unexplained_refunded_total_stops_sends_and_alerts_operator() {
         hint(new Money(2_000, "EUR"));
         answer = new PaymentRead.NoResponse(new NotSent("busy"));
         books.lookUp();
@@ -232,7 +232,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void already_refunded_decline_blocks_balance_until_refund_found() {
+    void balance_is_blocked_while_provider_says_already_refunded_without_details() {
         rejectsAsRefunded = true;
         assertThat(turn(books.accept(3_000))).isEqualTo("failed already_refunded");
         assertThat(books.entries()).containsExactly("reported 10000");
@@ -246,7 +246,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void empty_read_does_not_clear_already_refunded_decline() {
+    void balance_stays_blocked_if_provider_says_already_refunded_but_lists_nothing() {
         rejectsAsRefunded = true;
         turn(books.accept(3_000));
 
@@ -258,7 +258,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void read_confirms_or_disproves_imported_chargeback() {
+    void chargebacks_from_settlement_file_are_verified_with_provider() {
         Money lost = new Money(500, "EUR");
         for (String id : List.of("dp-real", "dp-mistyped")) {
             books.importChargeback(

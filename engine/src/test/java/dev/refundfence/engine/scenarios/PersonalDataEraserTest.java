@@ -117,7 +117,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void expiry_erases_old_text_without_payment() {
+    void expired_text_is_erased_even_if_linked_to_no_payment() {
         closedPaymentsWithTheName();
         new Reviews(store.transactions).dismissOrphans(List.of(observation("NULL")), "ann", NAME);
         batches.batches.cancel(batches.checked(ANN, List.of(line("cancelled", "no-such-payment"))), ANN, NAME);
@@ -192,7 +192,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void open_case_prevents_erasure() {
+    void unresolved_alert_on_payment_prevents_erasure() {
         String payment = paid().paymentId();
         desk.outside(payment, 10_000, true);
         assertThat(store.rows.openCases(payment)).isNotEmpty();
@@ -201,7 +201,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void pending_proposal_prevents_erasure() {
+    void operator_decision_awaiting_approval_prevents_erasure() {
         String payment = paid().paymentId();
         desk.waiting(desk.proposal(
                 payment, Resolution.RECORD_TRANSFER, new Proposal.Details(null, 700L, null, null, null, null)));
@@ -210,7 +210,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void batch_line_is_erased_only_after_acceptance() {
+    void batch_line_is_erased_only_after_its_refund_is_created() {
         String payment = store.payment();
         long batch = batches.approved(List.of(line("k-1", payment)));
 
@@ -235,7 +235,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erases_only_malformed_lines_of_that_payment() {
+    void erases_malformed_batch_lines_only_for_requested_payment() {
         String payment = store.payment();
         Iterator<BatchLine> lines = Stream.of(payment, payment + "0")
                 .<BatchLine>map(id ->

@@ -37,7 +37,7 @@ class RefundHistoryTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void replayed_key_returns_old_refund_without_paying(boolean readable) {
+    void key_of_imported_refund_returns_that_refund_without_paying(boolean readable) {
         isReadable = readable;
         register(whole);
 
@@ -47,7 +47,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void request_may_declare_its_own_key_as_history() {
+    void request_that_lists_itself_as_earlier_refund_is_not_paid() {
         assertIsAnsweredAsPaid(ask("old", 3_000, payment(charge, null, whole)));
     }
 
@@ -60,7 +60,7 @@ class RefundHistoryTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void equal_refund_under_new_key_needs_no_review(boolean hasKey) {
+    void new_refund_with_same_amount_as_imported_one_needs_no_review(boolean hasKey) {
         register(hasKey ? whole : new EarlierRefund(3_000, null, null, null));
 
         assertThat(work(accepted("new", 3_000))).isEqualTo("succeeded");
@@ -69,7 +69,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void repeated_declaration_and_webhook_count_refund_once() {
+    void refund_imported_twice_and_reported_by_webhook_counts_once() {
         isReadable = false;
         register(whole);
         webhook(old);
@@ -79,7 +79,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void shorter_history_does_not_remove_declared_refunds() {
+    void registering_payment_again_without_history_keeps_imported_refunds() {
         register(whole);
         register();
 
@@ -87,7 +87,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void late_declaration_with_key_ends_duplicate_review() {
+    void importing_earlier_refund_with_its_key_ends_duplicate_review() {
         register();
         long job = accepted("new", 3_000);
         assertThat(work(job)).isEqualTo("manual_review");
@@ -98,7 +98,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void late_declaration_without_key_does_not_clear_duplicate() {
+    void importing_earlier_refund_without_key_still_requires_duplicate_review() {
         isReadable = false;
         register();
         long job = accepted("new", 3_000);
@@ -109,7 +109,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void key_requested_in_both_systems_is_not_sent() {
+    void refund_requested_in_both_old_and_new_system_is_not_sent() {
         isReadable = false;
         register();
         long job = accepted("old", 3_000);
@@ -122,7 +122,7 @@ class RefundHistoryTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void key_already_paid_with_different_amount_is_not_sent(boolean readable) {
+    void refund_is_not_sent_if_old_system_paid_different_amount(boolean readable) {
         isReadable = readable;
         old.madeBy = LONG_AGO;
         register();
@@ -136,7 +136,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void declared_key_stops_send_despite_both_owed_decision() {
+    void refund_paid_by_old_system_is_not_sent_despite_approval() {
         register();
         long job = accepted("old", 3_000);
         assertThat(work(job)).isEqualTo("manual_review");
@@ -150,7 +150,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void match_by_amount_and_date_does_not_end_a_review() {
+    void import_matching_only_amount_and_date_does_not_end_review() {
         isReadable = false;
         register();
         long job = accepted("paid-in-the-dashboard", 3_000);
@@ -170,7 +170,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void amount_and_date_match_does_not_clear_possible_duplicate() {
+    void import_matching_only_amount_and_date_does_not_skip_duplicate_check() {
         isReadable = false;
         register();
         store.cancels.cancel(store.rows.key(accepted("cancelled", 3_000)));
@@ -185,7 +185,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void declaring_key_stops_its_waiting_refund() {
+    void waiting_refund_is_not_sent_once_imported_as_already_paid() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, old.id, null));
         long job = accepted("old", 3_000);
@@ -197,7 +197,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void declaration_keeps_reservation_of_refund_being_sent() {
+    void importing_refund_during_its_send_keeps_amount_reserved() {
         isReadable = false;
         register();
         long job = accepted("old", 3_000);
@@ -225,7 +225,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void key_paid_by_both_systems_opens_case() {
+    void refund_paid_by_old_and_new_system_alerts_operator() {
         isReadable = false;
         register();
         work(accepted("old", 3_000));
@@ -250,7 +250,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void returned_old_refund_frees_balance_despite_redeclaration() {
+    void importing_returned_refund_again_does_not_reduce_balance() {
         isReadable = false;
         register(whole);
         old.status = ReportedRefund.Status.FAILED;
@@ -292,7 +292,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_refund_or_key_of_another_payment() {
+    void rejects_imported_refund_that_belongs_to_another_payment() {
         isReadable = false;
         registrations.register(
                 new ValidPaymentRequest(SHOP, key("other"), at(key("other")), euros(10_000), List.of(whole)));
@@ -302,7 +302,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void declared_refund_cannot_change_key_or_amount() {
+    void imported_refund_cannot_change_key_or_amount() {
         isReadable = false;
         register(whole);
 
@@ -352,7 +352,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void concurrent_registrations_count_unidentified_refund_once() {
+    void concurrent_imports_count_refund_without_id_once() {
         isReadable = false;
 
         List<RegistrationResult> answers =
@@ -379,7 +379,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void unverifiable_refund_needs_id_or_old_date() {
+    void imported_refund_needs_id_or_old_date_if_provider_cannot_verify() {
         isReadable = false;
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, null, null, key("new")));
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, Instant.now(), null, key("new")));
@@ -391,7 +391,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void unsent_refund_declared_as_history_is_still_paid() {
+    void unsent_refund_wrongly_listed_in_import_is_still_paid() {
         isReadable = false;
         register();
         long job = accepted("new", 2_000);
@@ -434,7 +434,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void declared_manual_payout_stops_waiting_refund() {
+    void importing_manual_payout_stops_waiting_refund_with_same_key() {
         register(whole);
         long job = accepted("new", 2_000);
         register(whole, new EarlierRefund(2_000, null, null, key("new"), true));
@@ -444,7 +444,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_redeclared_as_manual_payout_counts_once() {
+    void refund_imported_again_as_manual_payout_counts_once() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
         register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
@@ -458,14 +458,14 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_self_declared_request_despite_equal_provider_refund() {
+    void rejects_request_listing_itself_as_earlier_refund_without_refund_id() {
         var carried = payment(id, euros(10_000), new EarlierRefund(3_000, null, null, key("new")));
 
         assertThat(ask("new", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
     }
 
     @Test
-    void refund_and_replacement_payout_both_count_until_refund_fails() {
+    void imported_refund_and_manual_payout_with_same_key_both_count() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, old.id, key("old")));
 
@@ -476,7 +476,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void keyless_refund_is_not_recounted_as_manual_payout() {
+    void rejects_reimporting_refund_without_operation_key_as_manual_payout() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, null, null));
 

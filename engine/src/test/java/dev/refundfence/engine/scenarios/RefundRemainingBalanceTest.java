@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RefundRemainingBalanceTest extends PaymentWithAPast {
 
     @Test
-    void includes_second_capture_and_repeats_without_provider_call() {
+    void full_refund_includes_second_capture_and_is_idempotent() {
         registrations.register(payment(id, euros(4_000)));
         isDown = true;
         assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", PROVIDER_UNAVAILABLE);
@@ -41,7 +41,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void waits_for_open_refund_under_same_key() {
+    void full_refund_waits_until_open_partial_refund_finishes() {
         register();
         long part = accepted("part", 450);
         assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_RESERVED);
@@ -103,7 +103,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void second_request_stays_rejected_after_first_is_returned() {
+    void rejected_second_request_stays_rejected_after_first_refund_is_returned() {
         register();
         long first = job(askForAll("first", 10_000L));
         assertThat(askForAll("second", 10_000L)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RefundWithoutPaymentIdTest extends ReadablePayment {
 
     @Test
-    void thin_webhook_during_read_stops_send() {
+    void webhook_without_payment_id_during_payment_fetch_stops_send() {
         long job = books.accept(3_000);
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
@@ -33,7 +33,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void unmatched_settlement_line_during_read_stops_send() {
+    void unmatched_settlement_line_imported_while_fetching_payment_stops_send() {
         long job = books.accept(3_000);
         duringRead = () -> books.importLine(
                 new ReportedRefund(provider.make(null, 3_000).id, List.of(), THIRTY, ReportedRefund.Status.SUCCEEDED));
@@ -44,7 +44,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void thin_webhook_during_read_stops_manual_payout() {
+    void webhook_without_payment_id_during_payment_fetch_stops_manual_payout() {
         long job = failed();
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
@@ -52,7 +52,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void unrelated_thin_webhook_does_not_stop_manual_payout() {
+    void webhook_about_unrelated_refund_does_not_stop_manual_payout() {
         long job = failed();
         books.tell(ProviderEvent.changed("thin-" + provider.name, "re-foreign-" + provider.name));
 
@@ -60,7 +60,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void unmatched_line_of_any_amount_stops_retry() {
+    void unmatched_settlement_line_of_any_amount_stops_callers_retry() {
         failed();
         rejection = null;
         long retry = books.accept(3_000);
@@ -75,7 +75,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void thin_webhook_stops_sends_only_while_list_may_lag() {
+    void unmatched_webhook_delays_sends_only_until_providers_list_catches_up() {
         visibilityDelay = Duration.ofHours(1);
         books.tell(ProviderEvent.changed("thin-" + provider.name, "re-foreign-" + provider.name));
         long job = books.accept(3_000);
@@ -88,7 +88,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void unrelated_thin_webhook_delays_send_only_once() {
+    void webhook_about_unrelated_refund_delays_send_only_once() {
         long job = books.accept(3_000);
         unanswered = "re-foreign-" + provider.name;
         duringRead = () -> books.tell(ProviderEvent.changed("thin-" + provider.name, unanswered));

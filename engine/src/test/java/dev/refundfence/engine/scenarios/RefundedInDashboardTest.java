@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class RefundedInDashboardTest extends ReadablePayment {
 
     @Test
-    void read_before_resend_finds_dashboard_refund_with_same_key() {
+    void dashboard_refund_with_our_key_is_found_before_resend() {
         rejection = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -48,7 +48,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void read_finds_second_refund_under_pending_refunds_key() {
+    void detects_second_refund_with_same_key_as_our_pending_refund() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -61,7 +61,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void recording_different_amount_waits_for_unconfirmed_send() {
+    void operator_cannot_record_different_amount_while_our_send_could_arrive() {
         rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
@@ -79,7 +79,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void matching_total_triggers_read_while_refund_is_pending() {
+    void dashboard_refund_replacing_our_pending_refund_is_found_despite_equal_total() {
         pends = true;
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
@@ -92,7 +92,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void returned_dashboard_refund_triggers_read_that_finds_replacement() {
+    void failed_dashboard_refund_triggers_check_that_finds_its_replacement() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
         provider.make(null, 3_000);
@@ -104,7 +104,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void late_report_of_dashboard_refund_opens_paid_twice_case() {
+    void second_dashboard_refund_raises_double_refund_alert() {
         payByHand(books.accept(3_000), 3_000);
         assertThat(books.cases()).isEmpty();
 
@@ -125,7 +125,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void case_for_overstated_amount_cannot_be_accepted() {
+    void operators_cannot_dismiss_alert_when_provider_paid_less_than_recorded() {
         long job = books.accept(3_000);
         var small = provider.make(null, 2_000);
         store.rows.execute(
@@ -188,7 +188,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void linked_dashboard_refund_is_polled() {
+    void dashboard_refund_linked_to_our_refund_is_polled_for_failure() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);

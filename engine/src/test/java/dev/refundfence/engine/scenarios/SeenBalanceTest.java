@@ -28,7 +28,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejection_is_final_after_balance_is_restored() {
+    void request_rejected_for_outdated_balance_stays_rejected_after_balance_returns() {
         register();
         long first = job(askHavingSeen("first", 3_000, 10_000));
         isDown = true;
@@ -42,7 +42,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void checks_provider_before_rejecting_unexpected_balance() {
+    void provider_is_checked_before_rejecting_request_that_expects_different_balance() {
         registrations.register(payment(id, euros(4_000)));
         provider.make(null, 500);
 

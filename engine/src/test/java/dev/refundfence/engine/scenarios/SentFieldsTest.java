@@ -85,7 +85,7 @@ class SentFieldsTest {
             true,  ,      false, true,
             false, true,  true,  true, true
             """)
-    void refund_fields_override_account_settings(
+    void provider_fields_in_request_override_account_settings(
             String settings, Boolean transfer, Boolean fee, String sentTransfer, String sentFee) {
         RealAdapter account = atStripe(Map.of("reverse-transfer", settings, "refund-application-fee", settings));
 
@@ -98,7 +98,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"'', true, 500, true", "false, true, 500, true", "true, false, 500, ", "'', true, 0, "})
-    void refund_field_controls_direct_charge_fee_refund(String setting, boolean field, long fee, String sent) {
+    void request_decides_whether_stripe_refunds_fee_of_direct_charge(String setting, boolean field, long fee, String sent) {
         String direct = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.captureDirectCharge("acct_club", direct, 10_000, "EUR", fee);
         RealAdapter account = atStripe(Map.of("refund-application-fee", setting));
@@ -143,7 +143,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void maximum_metadata_fits_without_replacing_our_own() {
+    void largest_allowed_metadata_is_sent_without_overwriting_our_keys() {
         RealAdapter account = atStripe(Map.of("send-metadata", "true", "order-number-from", "payment-id"));
         String trick = "x&metadata[provider_key]=forged&amount=1\n退";
         Map<String, String> metadata = labels(43);
@@ -244,7 +244,7 @@ class SentFieldsTest {
     // What a key and an approval cover
 
     @Test
-    void repeat_compares_sent_fields_after_settings_change_or_erasure() {
+    void repeated_request_must_match_sent_fields_even_after_erasure() {
         long job = sending.accept(request(GUEST, REVERSAL));
         sending.turn(job);
         assertThat(stripe.events().getLast()).as("Stripe's echo").contains("Miller");
@@ -266,7 +266,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void repeat_ignores_metadata_that_was_not_sent() {
+    void repeated_request_may_change_metadata_that_provider_never_received() {
         plain.accept(request(GUEST, Map.of()));
 
         assertThat(sending.intake.accept(request(labels(47), Map.of())))
@@ -275,7 +275,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void caller_request_with_metadata_can_repeat_operator_request() {
+    void caller_may_add_metadata_when_repeating_request_made_by_operator() {
         sending.intake.accept(request(Map.of(), REVERSAL), new Requester.Operator("ann"));
 
         assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(IntakeResult.AlreadyAccepted.class);
@@ -283,7 +283,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void fields_are_not_compared_for_a_refund_without_a_hash() {
+    void repeated_request_for_imported_refund_may_have_different_fields() {
         long job = plain.accept(request(GUEST, Map.of()));
         // A refund that a caller has declared as history is stored like this.
         store.asOwner("UPDATE refund_jobs SET sent_fields_hash = NULL WHERE id = " + job);
@@ -294,7 +294,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
-    void approval_does_not_cover_changed_fields(String change) {
+    void changing_metadata_or_provider_fields_requires_new_approval(String change) {
         long job = ((IntakeResult.Accepted)
                         sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
                 .refund()
@@ -317,7 +317,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void operators_can_resend_without_declined_transfer_reversal(boolean isReversedAlready) {
+    void operators_can_resend_without_transfer_reversal_after_stripe_declines_it(boolean isReversedAlready) {
         if (isReversedAlready) {
             stripe.reverseTransfer(payment);
         } else {
@@ -340,7 +340,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void idempotency_key_stays_while_send_outcome_is_unknown() {
+    void resend_without_transfer_reversal_is_rejected_while_outcome_is_unknown() {
         stripe.rejectNext(payment, SELLER_IS_EMPTY);
         long job = plain.accept(request(Map.of(), REVERSAL));
         plain.turn(job);
@@ -363,7 +363,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void send_without_reversal_is_offered_only_for_reversals() {
+    void option_to_skip_transfer_reversal_appears_only_if_one_was_requested() {
         stripe.rejectNext(payment, "\"code\":\"a_new_code\"");
         long job = sending.accept(request(Map.of("note", "&reverse_transfer=true"), flags(false, null)));
         sending.turn(job);

@@ -28,7 +28,7 @@ class UnconfirmedBalanceTest {
             StoreFixture.request(books.balance().payment().paymentId(), 10_000);
 
     @Test
-    void same_key_is_accepted_once_external_refund_is_disproved() {
+    void rejected_request_is_accepted_on_retry_once_dashboard_refund_fails() {
         books.tell(provider.event(reported, Form.FULL));
         assertThat(rejection()).isEqualTo(RejectionCode.BALANCE_RESERVED);
 
@@ -39,7 +39,7 @@ class UnconfirmedBalanceTest {
     }
 
     @Test
-    void rejection_is_final_once_external_refund_is_confirmed() {
+    void full_refund_is_rejected_permanently_once_dashboard_refund_is_confirmed() {
         books.tell(provider.event(reported, Form.FULL));
         books.lookUp();
 

@@ -19,7 +19,7 @@ class UnconfirmedSendTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"FAILED", "SUCCEEDED"})
-    void retry_waits_and_is_not_sent_if_original_arrives(Status firstSeenAs) {
+    void retry_is_not_sent_if_timed_out_request_arrives_late(Status firstSeenAs) {
         long first = endedByAnotherRefund(firstSeenAs);
         long retry = books.accept(3_000);
         assertThat(turn(retry)).isEqualTo("ready");
@@ -34,7 +34,7 @@ class UnconfirmedSendTest extends ReadablePayment {
     }
 
     @Test
-    void retry_is_sent_once_original_cannot_arrive() {
+    void retry_is_sent_once_timed_out_request_can_no_longer_arrive() {
         visibilityDelay = Duration.ofMinutes(5);
         long first = endedByAnotherRefund(Status.FAILED);
         long retry = books.accept(3_000);
@@ -48,7 +48,7 @@ class UnconfirmedSendTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_waits_for_unconfirmed_send() {
+    void manual_payout_waits_while_timed_out_request_could_still_arrive() {
         long first = endedByAnotherRefund(Status.FAILED);
         long retry = books.accept(3_000);
         putInReview(retry);

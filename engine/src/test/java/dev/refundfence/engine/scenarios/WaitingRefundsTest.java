@@ -64,7 +64,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void review_stays_while_second_cause_remains() {
+    void refund_stays_in_review_while_second_dashboard_refund_could_duplicate_it() {
         long job = inReviewBesideDashboardRefund(3_000);
         refundInDashboard();
 
@@ -74,7 +74,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void return_just_before_review_starts_is_not_missed() {
+    void refund_is_sent_if_dashboard_refund_fails_just_before_review() {
         long job = books.accept(3_000);
         refundInDashboard();
 
@@ -84,7 +84,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void pending_proposal_keeps_review_open_until_rejected() {
+    void refund_stays_in_review_until_operators_proposal_is_rejected() {
         long job = inReviewBesideDashboardRefund(3_000);
         long proposal = propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
@@ -106,7 +106,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void capture_webhook_during_read_triggers_another_read() {
+    void capture_webhook_during_payment_fetch_triggers_another_fetch() {
         long job = books.accept(3_000);
         duringRead = () -> books.inbox.wakeRefundsAwaitingCapture(books.source(), List.of(provider.name));
 
@@ -125,7 +125,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void late_capture_releases_refund_despite_confirmed_failure() {
+    void refund_is_sent_when_capture_succeeds_after_confirmed_capture_failure() {
         long job = waitingAfterFailedCapture();
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
 
@@ -139,7 +139,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"true, OPEN, ''", "false, OPEN, ''", "false, LOST, confirmed 3000", "false, WON, reported 10000"})
-    void dispute_explains_dispute_decline_but_not_external_refunds(
+    void dispute_accounts_for_providers_decline_but_not_for_dashboard_refunds(
             boolean isDisputeHeardFirst, Dispute.Status status, String besidesOtherMoney) {
         Origin proof = books.source().with(Origin.Grade.PROOF);
         Runnable report = () -> books.inbox.store(proof, dispute(status));
@@ -158,7 +158,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void open_dispute_does_not_explain_verifiable_reversal() {
+    void unverified_reversal_blocks_balance_even_if_dispute_is_open() {
         books.show(dispute(Dispute.Status.OPEN));
 
         books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), null, PaymentHint.ANY_DISPUTE));
@@ -167,7 +167,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void dispute_review_ends_on_loss_without_opening_event() {
+    void full_chargeback_ends_review_even_without_dispute_opened_webhook() {
         rejection = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
         long job = books.accept(3_000);
         turn(job);
@@ -226,7 +226,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void review_stays_if_operator_requested_possible_replacement() {
+    void refund_stays_in_review_if_operator_requested_similar_refund() {
         long job = inReviewBesideDashboardRefund(3_000);
         books.askAsOperator(3_000);
 
@@ -236,7 +236,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_skips_backoff_when_blocking_report_is_disproved() {
+    void refund_skips_backoff_once_blocking_dashboard_refund_fails() {
         long job = books.accept(3_000);
         var reported = provider.make(null, 3_000);
         unlisted = 1;
@@ -293,7 +293,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_with_active_manual_payout_cannot_be_cancelled() {
+    void refund_cannot_be_cancelled_if_manual_payout_may_have_happened() {
         long job = books.accept(3_000);
         putInReview(job);
         books.resolutions.reject(propose(job, Resolution.PAID_ANOTHER_WAY, Proposal.Details.NONE), "unsure", "bob");

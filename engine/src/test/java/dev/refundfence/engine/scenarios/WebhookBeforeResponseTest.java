@@ -15,7 +15,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     private final long job = books.accept(3_000);
 
     @Test
-    void confirmed_webhooks_cause_no_extra_provider_call() {
+    void webhooks_that_match_providers_response_cause_no_extra_call() {
         duringSend = () -> {
             DashboardProvider.Refund sent = provider.refunds.getFirst();
             books.tell(provider.event(sent, DashboardProvider.Form.FULL));
@@ -33,7 +33,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void webhook_repeating_response_is_counted_once() {
+    void refund_reported_by_webhook_and_response_is_counted_once() {
         books.turn(job, () -> books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL)));
 
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
@@ -42,7 +42,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void lost_response_triggers_immediate_payment_read() {
+    void payment_is_fetched_immediately_if_webhook_arrives_without_response() {
         rejection = new Unknown("timeout");
         duringSend = () -> hint(3_000);
 
@@ -52,7 +52,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void unexplained_refunded_total_triggers_immediate_payment_read() {
+    void payment_is_fetched_immediately_if_webhook_shows_unexpected_refunded_total() {
         books.turn(job, () -> {
             hint(1_000);
 
@@ -61,7 +61,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void response_keeps_read_requested_by_earlier_webhook() {
+    void payment_is_still_fetched_if_first_webhook_showed_unexpected_total() {
         books.turn(job, () -> {
             hint(1_000);
             hint(3_000);
@@ -71,7 +71,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void response_keeps_read_requested_by_later_webhook() {
+    void payment_is_still_fetched_if_second_webhook_showed_unexpected_total() {
         books.turn(job, () -> {
             hint(3_000);
             hint(1_000);
@@ -81,7 +81,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void response_keeps_read_if_dashboard_refund_was_reported() {
+    void payment_is_still_fetched_if_webhook_reported_dashboard_refund() {
         books.turn(job, () -> {
             books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
             hint(3_000);

@@ -30,7 +30,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void conflicting_lines_trigger_read_at_registration(boolean trueLineFirst) {
+    void new_payment_is_checked_with_provider_if_settlement_lines_conflict(boolean trueLineFirst) {
         String wrong = "wrong-" + provider.name;
         books.importLine(line(trueLineFirst ? late : wrong, Status.SUCCEEDED));
         books.importLine(line(trueLineFirst ? wrong : late, Status.SUCCEEDED));
@@ -43,7 +43,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_filed_under_other_payment_triggers_read_at_registration() {
+    void new_payment_is_checked_if_its_refund_was_filed_elsewhere() {
         books.importLine(line(provider.name, Status.SUCCEEDED));
         books.importLine(line(late, Status.SUCCEEDED));
 
@@ -53,7 +53,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void wrong_failure_line_does_not_hide_later_correct_line() {
+    void line_wrongly_marked_failed_does_not_hide_later_successful_line() {
         books.importLine(line(late, Status.FAILED));
         books.importLine(line(late, Status.SUCCEEDED));
 
@@ -63,7 +63,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void report_with_only_charge_id_keeps_payment_id() {
+    void later_line_with_only_charge_id_keeps_refund_on_its_payment() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(new ReportedRefund(id, List.of("charge-" + late), THIRTY, Status.SUCCEEDED));
 
@@ -73,7 +73,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_read_if_operators_misassigned_its_refund() {
+    void payment_is_checked_if_operators_linked_its_refund_elsewhere() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);
@@ -98,7 +98,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void one_wrong_id_triggers_read_at_registration() {
+    void new_payment_is_checked_if_settlement_line_has_wrong_payment_id() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(
                 new ReportedRefund(id, List.of("wrong-" + provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
@@ -109,7 +109,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_read_if_line_misassigned_its_charge() {
+    void payment_is_checked_if_settlement_line_assigned_its_charge_elsewhere() {
         register(late);
         books.importLine(new ReportedRefund(id, List.of(provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
 
@@ -119,7 +119,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void conflicting_line_is_not_counted_while_awaiting_read() {
+    void conflicting_settlement_line_does_not_reduce_balance_before_provider_check() {
         books.importLine(line(provider.name, Status.SUCCEEDED));
         books.importLine(line(late, Status.SUCCEEDED));
         register(late);

@@ -30,10 +30,10 @@ public record ApprovalRules(Map<String, Long> approvalAbove) {
     /**
      * The refunds that a payment already has, in minor units.
      *
-     * @param isPlain whether the payment is plain, so that {@code totalMinor} is an upper bound for {@code withoutApprovalMinor}
+     * @param areAllOrdinary whether the payment has only ordinary refunds, so that {@code totalMinor} is an upper bound for {@code withoutApprovalMinor}
      * @param withoutApprovalMinor the sum of those that needed no approval. It costs a query, so it is used only near the threshold
      */
-    public record EarlierRefunds(boolean isPlain, long totalMinor, LongSupplier withoutApprovalMinor) {}
+    public record EarlierRefunds(boolean areAllOrdinary, long totalMinor, LongSupplier withoutApprovalMinor) {}
 
     public ApprovalRules {
         approvalAbove = Map.copyOf(approvalAbove);
@@ -50,7 +50,7 @@ public record ApprovalRules(Map<String, Long> approvalAbove) {
     /** Whether this amount takes the sum of the payment's refunds without approval over {@code approvalAbove}. */
     public boolean exceedsThreshold(String currency, long amountMinor, EarlierRefunds earlier) {
         long room = approvalAbove.getOrDefault(currency, 0L) - amountMinor;
-        boolean surelyFits = earlier.isPlain() && earlier.totalMinor() <= room;
+        boolean surelyFits = earlier.areAllOrdinary() && earlier.totalMinor() <= room;
         return !approvalAbove.isEmpty()
                 && !surelyFits
                 && (room < 0 || earlier.withoutApprovalMinor().getAsLong() > room);

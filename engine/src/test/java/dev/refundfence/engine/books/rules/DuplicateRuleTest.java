@@ -38,7 +38,7 @@ class DuplicateRuleTest {
             seen in part           | REFUND   |  4500 |  3000 |  3000 | true
             seen money returned    | REFUND   |  3000 |  6000 |  3000 | false
             """)
-    void unseen_external_money_flags_possible_duplicate(
+    void dashboard_refund_or_chargeback_unknown_to_caller_flags_possible_duplicate(
             String name, OutflowKind kind, long external, long seen, long amount, boolean isDuplicate) {
         addOutflow(kind, external, null, OutflowState.CONFIRMED, Status.SUCCEEDED);
 
@@ -67,13 +67,13 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void largest_amount_does_not_overflow() {
+    void duplicate_check_does_not_overflow_on_largest_amount() {
         assertThat(DuplicateRule.isPossibleDuplicate(Money.MAX_MINOR - 1, Money.MAX_MINOR, 100))
                 .isFalse();
     }
 
     @Test
-    void small_external_amounts_add_up_to_threshold() {
+    void several_small_refunds_add_up_to_duplicate_threshold() {
         Refund refund = addOpenRefund(Requester.SHOP, 3_000);
         addDashboardRefund(1_000);
         assertThat(isPossibleDuplicate(refund)).isFalse();
@@ -89,7 +89,7 @@ class DuplicateRuleTest {
             unconfirmed hint | REFUND  | REPORTED  |         | false
             open dispute     | DISPUTE | CONFIRMED | PENDING | false
             """)
-    void only_confirmed_money_counts_toward_duplicates(
+    void failed_or_unconfirmed_refunds_do_not_count_as_duplicates(
             String name, OutflowKind kind, OutflowState state, Status proven, boolean counts) {
         addOutflow(kind, 3_000, null, state, proven);
 
@@ -107,7 +107,7 @@ class DuplicateRuleTest {
             batch 1 | batch 1 |    0
             batch 1 | batch 2 | 3000
             """)
-    void refunds_by_other_requesters_count_as_external(String first, String second, long externalMinor) {
+    void refunds_by_other_requesters_count_as_possible_duplicates(String first, String second, long externalMinor) {
         Refund refund = addOpenRefund(requester(second), 3_000);
         Refund open = addOpenRefund(requester(first), 3_000);
         assertThat(unseenMinor(refund)).as("reserved").isEqualTo(externalMinor);
@@ -181,7 +181,7 @@ class DuplicateRuleTest {
             17000 |    0 | [PAID_TWICE]
             17001 |    0 | [EXCEEDS_CAPTURED]
             """)
-    void dashboard_refund_after_our_refund_opens_case(long external, long seen, String cases) {
+    void dashboard_refund_after_our_refund_alerts_operator(long external, long seen, String cases) {
         addPaidRefund(Requester.SHOP, 3_000, seen);
         addDashboardRefund(external);
 
@@ -189,7 +189,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void payment_has_at_most_one_paid_twice_case() {
+    void payment_has_at_most_one_open_double_refund_alert() {
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addPaidRefund(Requester.SHOP, 2_000, 0);
         addDashboardRefund(3_000);
@@ -199,7 +199,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void refunds_that_we_sent_open_no_case() {
+    void refunds_that_we_sent_raise_no_duplicate_alert() {
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addPaidRefund(requester("desk"), 3_000, 3_000);
         addOpenRefund(requester("batch 1"), 3_000);
@@ -208,7 +208,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void failed_refund_paid_after_retry_opens_paid_twice_case() {
+    void failed_refund_paid_after_its_retry_raises_double_refund_alert() {
         Refund first = addRefund(Requester.SHOP, 3_000, 0, RefundState.FAILED);
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addOutflow(OutflowKind.REFUND, 3_000, first, OutflowState.CONFIRMED, Status.SUCCEEDED);
@@ -223,7 +223,7 @@ class DuplicateRuleTest {
             3000 | []
             4500 | [PAID_TWICE]
             """)
-    void case_opens_if_external_refund_changes_after_already_paid_decision(long external, String cases) {
+    void alerts_if_dashboard_refund_changes_after_ours_is_marked_already_paid(long external, String cases) {
         addRefund(Requester.SHOP, 3_000, 3_000, RefundState.PAID_ANOTHER_WAY);
         addDashboardRefund(external);
 

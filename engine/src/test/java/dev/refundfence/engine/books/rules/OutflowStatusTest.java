@@ -61,7 +61,7 @@ class OutflowStatusTest {
     private static final OutflowStatus REPORTED_BY_WEBHOOK = NONE.afterHint(SUCCEEDED, false, true, START);
 
     @Test
-    void second_failure_overrides_operator_confirmation() {
+    void refund_confirmed_by_operators_is_reversed_when_provider_reports_failure_again() {
         OutflowStatus assigned = OutflowStatus.NONE
                 .afterProof(Status.FAILED, true, false, START)
                 .afterHint(Status.SUCCEEDED, false, false, START)
@@ -72,7 +72,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void unverified_report_never_confirms_or_reverses_refund() {
+    void unverified_webhook_never_confirms_or_reverses_refund() {
         Set<OutflowStatus> all = allReachableStatuses();
 
         assertThat(all).extracting(OutflowStatus::state).contains(REPORTED, CONFIRMED, REVERSED);
@@ -101,18 +101,18 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SUCCEEDED", "PENDING", "UNKNOWN"})
-    void unverified_refund_report_lowers_balance(Status reported) {
+    void unverified_refund_webhook_lowers_refundable_balance(Status reported) {
         assertThat(NONE.afterHint(reported, false, true, START).state()).isEqualTo(REPORTED);
     }
 
     @Test
-    void report_that_matches_our_records_needs_no_lookup() {
+    void webhook_that_matches_our_records_needs_no_lookup() {
         assertThat(PAID.afterHint(SUCCEEDED, false, true, START)).isEqualTo(PAID);
         assertThat(RETURNED.afterHint(FAILED, false, true, START)).isEqualTo(RETURNED);
     }
 
     @Test
-    void pending_report_after_success_requires_new_lookup() {
+    void pending_webhook_for_succeeded_refund_requires_new_lookup() {
         OutflowStatus contradicted = PAID.afterHint(PENDING, false, true, START);
 
         assertThat(contradicted.needsLookup()).isTrue();
@@ -128,7 +128,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void failure_report_is_kept_when_success_arrives_later() {
+    void refund_is_looked_up_if_failure_webhook_preceded_success() {
         OutflowStatus early = NONE.afterHint(FAILED, false, true, START);
         assertThat(early.needsLookup()).isFalse();
 
@@ -139,7 +139,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void final_failure_stands_until_fresh_lookup_shows_success() {
+    void failed_refund_stays_failed_until_fresh_lookup_shows_success() {
         assertThat(RETURNED.state()).isEqualTo(REVERSED);
         assertThat(RETURNED.afterProof(SUCCEEDED, true, true, START)).isEqualTo(RETURNED);
 
@@ -156,7 +156,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void only_newest_result_resolves_conflict_if_provider_retries_failures() {
+    void newest_refund_status_wins_if_provider_can_retry_failed_refunds() {
         assertThat(RETURNED.afterProof(SUCCEEDED, false, false, START).state()).isEqualTo(REPORTED);
         assertThat(RETURNED.afterProof(SUCCEEDED, true, false, START)).isEqualTo(PAID);
 
@@ -176,7 +176,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void reported_change_is_resolved_only_by_later_lookup() {
+    void webhook_without_status_is_resolved_only_by_later_lookup() {
         OutflowStatus changed = PAID.afterHint(UNKNOWN, false, true, START);
 
         assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookup())
@@ -188,7 +188,7 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @CsvSource({"5, 35, REVERSED", "4, 35, REPORTED", "5, 34, REPORTED"})
-    void repeated_not_found_refutes_settlement_line(int first, int second, OutflowState state) {
+    void settlement_line_is_dropped_when_provider_repeatedly_finds_no_refund(int first, int second, OutflowState state) {
         OutflowStatus after = REPORTED_BY_FILE
                 .afterNotFound(true, CONTRACT, START.plusSeconds(first))
                 .afterNotFound(true, CONTRACT, START.plusSeconds(second));
@@ -197,7 +197,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void not_found_never_refutes_provider_webhook() {
+    void refund_from_webhook_is_kept_even_if_lookups_find_nothing() {
         OutflowStatus notFound = REPORTED_BY_WEBHOOK
                 .afterNotFound(false, CONTRACT, START.plusSeconds(5))
                 .afterNotFound(false, CONTRACT, NEXT_DAY.minusSeconds(1));
@@ -208,7 +208,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void successful_lookups_refute_failure_from_file_but_not_from_webhook() {
+    void lookups_showing_success_override_settlement_file_but_not_failure_webhook() {
         OutflowStatus byFile = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, true, true, START));
         OutflowStatus byProvider = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, false, true, START));
 
@@ -218,7 +218,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void operator_dismissal_stands_until_provider_reports_success() {
+    void refund_dismissed_by_operators_stays_dismissed_until_provider_reports_success() {
         OutflowStatus dismissed = NONE.afterProof(PENDING, false, true, START).afterOperatorDecision(REVERSED);
 
         assertThat(dismissed.afterHint(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
@@ -229,7 +229,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void non_refund_entry_is_discarded_unless_confirmed() {
+    void unconfirmed_refund_is_dropped_if_provider_says_it_is_not_one() {
         OutflowStatus revived = NONE.afterOperatorDecision(REVERSED).afterHint(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
@@ -259,13 +259,13 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @CsvSource({"0, 5", "600, 600", "86400, 3600"})
-    void lookup_delay_grows_with_age_of_report(int age, int seconds) {
+    void lookups_become_less_frequent_as_webhook_gets_older(int age, int seconds) {
         assertThat(REPORTED_BY_WEBHOOK.nextLookupDelay(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
                 .isEqualTo(Duration.ofSeconds(seconds));
     }
 
     @Test
-    void successful_lookup_verifies_operator_confirmation_immediately() {
+    void one_successful_lookup_verifies_refund_confirmed_by_operators() {
         OutflowStatus checked = confirmedAgainstFailure().afterFound(SUCCEEDED, true, CONTRACT, START);
 
         assertThat(checked.proven()).isEqualTo(SUCCEEDED);
@@ -273,7 +273,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void failure_after_operator_confirmation_needs_review_unless_stale() {
+    void manually_confirmed_refund_needs_review_if_fresh_lookup_shows_failure() {
         OutflowStatus confirmed = confirmedAgainstFailure();
 
         assertThat(confirmed.afterFound(FAILED, true, CONTRACT, START)).isEqualTo(confirmed);
@@ -293,7 +293,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void operator_confirmation_stands_if_provider_has_no_lookup() {
+    void refund_confirmed_by_operators_stays_confirmed_if_provider_has_no_lookup() {
         OutflowStatus confirmed = NONE.afterProof(FAILED, true, true, START)
                 .afterOperatorsConfirmRefund(CONTRACT.with(LookupPromise.NONE), START);
 

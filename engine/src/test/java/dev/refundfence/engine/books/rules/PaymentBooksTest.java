@@ -47,7 +47,7 @@ class PaymentBooksTest {
     }
 
     @Test
-    void unverified_report_keeps_fast_path_only_while_refund_is_open() {
+    void unverified_settlement_line_forces_full_recalculation_only_after_refund_finishes() {
         Money amount = new Money(3_000, "EUR");
 
         assertThat(isOrdinaryAfterHint(amount, RefundState.RUNNING, null)).isTrue();
@@ -56,7 +56,7 @@ class PaymentBooksTest {
     }
 
     @Test
-    void summed_books_are_not_complete() {
+    void completeness_check_fails_if_only_payment_totals_were_loaded() {
         var all = new CompleteBooks(
                 new Money(10_000, "EUR"), null, 50, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED);
         PaymentBooks summed = all.withStoredBalance(0, 3_000);

@@ -45,7 +45,7 @@ enum PolicyRow {
             """),
     QUEUED(
             "Pending",
-            "The provider has queued the refund until a top-up. Lookups continue with no time limit.",
+            "The provider has queued the refund until you add funds. Lookups continue with no time limit.",
             "reschedule reconcile",
             """
             queued refund has no time limit | send 0 pending | queued | usual | 604800 | reschedule reconcile 3600.0s
@@ -54,7 +54,7 @@ enum PolicyRow {
             "Pending", "The refund has been pending for longer than `pending-for`.", "review pending_too_long", """
             pending, limit reached | send 0 pending, lookup 60 pending | pending | usual | 604800 | review pending_too_long
             """),
-    FAILED("Failed", "No other send can still make the provider pay the refund.", "fail", """
+    FAILED("Failed", "The refund failed, and none of our other requests can still cause it to be paid.", "fail", """
             one send                                         | send 0 failed | failed | retries-failed | 1 | fail account_closed
             one send, reported by a lookup                   | send 0 unknown, lookup 60 failed | failed | retries-failed | 61 | fail account_closed
             the other send never reached the provider        | send 0 unknown, send 400 not_sent, lookup 500 failed | failed | retries-failed | 501 | fail account_closed
@@ -76,7 +76,7 @@ enum PolicyRow {
             """),
     FAILED_FOR_NOW(
             "Failed",
-            "No other send can be paid, and the cause needs an operator, such as a low balance.",
+            "None of our other requests can be paid, and an operator must fix the failure's cause, such as a low balance.",
             "review",
             """
             the send was accepted            | send 0 pending, lookup 60 unknown | failed_low | usual | 61 | review insufficient_balance
@@ -85,7 +85,7 @@ enum PolicyRow {
             """),
     FAILED_FOR_NOW_UNANSWERED(
             "Failed",
-            "The cause needs an operator, but our send got no response and may still arrive.",
+            "An operator must fix the failure's cause, but our request got no response and may still reach the provider.",
             "reschedule reconcile",
             """
             no response | send 0 unknown, lookup 60 failed | failed_low | usual | 61 | reschedule reconcile 3539.0s
@@ -143,7 +143,7 @@ enum PolicyRow {
             """),
     DECLINED_FOR_A_DISPUTE(
             "Declined",
-            "The first send was declined because of a dispute. If the next check finds that dispute, the refund "
+            "The first send was declined because of a dispute. If we then find that dispute on the payment, the refund "
                     + "is put on hold.",
             "reschedule send",
             """
@@ -169,7 +169,7 @@ enum PolicyRow {
             """),
     DECLINED_REPLAYED(
             "Declined",
-            "A resend only got a replay of an earlier, fixable decline. The next send uses a new idempotency key.",
+            "We resent the refund, but the provider only repeated an earlier decline whose cause can be fixed. The next send uses a new idempotency key.",
             "reschedule send",
             """
             a resend | send 0 declined, send 9000 declined | replayed | usual | 9001 | reschedule send 1.0s
@@ -226,7 +226,7 @@ enum PolicyRow {
             """),
     NOT_SENT_LOOKUP_INSTEAD(
             "NotSent",
-            "A resend was stopped and is no longer safe, or the earlier send is due for its last lookup.",
+            "We could not resend the refund and it is now unsafe to do so, or its last lookup is due.",
             "reschedule reconcile",
             """
             earlier send may have arrived | send 0 unknown, claim-send 3600 | exceeds | usual | 3601 | reschedule reconcile 1.0s
@@ -252,7 +252,7 @@ enum PolicyRow {
             """),
     NOT_SENT_PROPOSAL(
             "NotSent",
-            "An operator's decision on the refund awaits its second approval.",
+            "One operator has proposed what to do with the refund, and a second has not approved it yet.",
             "review decision_unapproved",
             """
             decided immediately | send 0 unknown, lookup 3600 not_found, claim-send 4000 | proposal | usual | 4001 | review decision_unapproved
@@ -300,7 +300,7 @@ enum PolicyRow {
             """),
     NOT_SENT_NOT_CAPTURED(
             "NotSent",
-            "The payment is not captured after 25 days, or had already failed when we first read it.",
+            "The payment is not captured after 25 days, or had already failed when we first fetched it.",
             "review not_captured",
             """
             25 days                                  | stopped 0 not_captured | not_captured | usual | 2160000 | review not_captured
@@ -461,8 +461,7 @@ enum PolicyRow {
             """),
     REPORT_AGAINST_DECLINE(
             "Unknown",
-            "Every send was declined, but a report says that the refund was paid. Lookups check the report for up"
-                    + " to `unknown-for`.",
+            "Every send was declined, but the provider also reported the refund as paid. Lookups try to confirm that for up to `unknown-for`.",
             "reschedule reconcile",
             """
             wrong settlement line arrives days later | send 0 declined, lookup 900000 not_found, lookup 900300 not_found | unknown | usual | 900301 | reschedule reconcile 2.0s
