@@ -101,7 +101,7 @@ class RefundActivitiesTest {
         "DECLINED, FAIL, FAILED",
         "MISMATCH, MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void only_activity_matching_provider_response_updates_refund(
+    void refund_changes_only_if_activity_matches_provider_response(
             OutcomeKind response, Verdict verdict, RefundState state) {
         Fence fence = store.newClaim();
         provider.onNextCall(send -> new ProviderResult(
@@ -135,7 +135,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void superseded_claim_cannot_send_or_write() {
+    void worker_cannot_send_or_write_after_another_takes_over() {
         Fence fence = store.newClaim();
         store.takeOver(fence);
 
@@ -145,7 +145,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void lost_response_is_reconciled() {
+    void refund_is_looked_up_after_provider_response_is_lost() {
         Fence send = store.newClaim();
         provider.losesNextResponse();
         assertThat(activities.send(send, PERMITS).verdict()).isEqualTo(Verdict.RESCHEDULE);
@@ -191,7 +191,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void cancel_waits_in_recovery_mode() {
+    void cancel_is_postponed_while_recovering_from_database_restore() {
         RefundKey key = store.rows.key(store.accepted());
         store.recovery().start(new AuditInfo("ann", "restored a backup"));
 
@@ -199,7 +199,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void lost_commit_acknowledgment_is_retryable() {
+    void activity_can_be_retried_if_database_commit_is_unconfirmed() {
         Fence fence = store.newStartedSend();
         database.loseNextResponseTo("commit");
 

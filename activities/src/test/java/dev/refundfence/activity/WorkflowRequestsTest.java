@@ -55,7 +55,7 @@ class WorkflowRequestsTest {
     }
 
     @Test
-    void accepts_old_and_new_secret() {
+    void accepts_old_and_new_signing_secret_during_rotation() {
         var second = new RefundRequest(
                 "shop", key + "-2", payment, 500L, "EUR", "broken", null, null, null, null, null, null);
 
@@ -96,7 +96,7 @@ class WorkflowRequestsTest {
     }
 
     @Test
-    void only_repeat_of_stored_request_may_be_unsigned() {
+    void unsigned_request_is_accepted_only_if_it_repeats_accepted_request() {
         requiringSignatures.accept(NEW_SECRET.sign(request));
 
         assertThat(requiringSignatures.accept(request)).isInstanceOf(IntakeResult.AlreadyAccepted.class);

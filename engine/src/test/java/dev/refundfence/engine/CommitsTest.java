@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class CommitsTest {
     @Test
-    void ordinary_refund_needs_five_commits() {
+    void ordinary_refund_takes_five_database_transactions() {
         try (StoreFixture store = StoreFixture.shared();
                 MysqlProxy proxy = new MysqlProxy(store.server.hostAndPort());
                 StoreFixture observed = store.over(proxy)) {

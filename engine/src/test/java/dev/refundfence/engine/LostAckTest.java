@@ -47,7 +47,7 @@ class LostAckTest {
 
     @ParameterizedTest
     @EnumSource
-    void retry_after_lost_commit_ack_changes_nothing(Operation operation) {
+    void retry_changes_nothing_if_unacknowledged_commit_succeeded(Operation operation) {
         PreparedCall call = operation.prepared(store);
         loseTheCommit(call, Cut.AFTER_STATEMENT);
         operation.assertRepeatedResult(call.run().apply(proxied));
@@ -56,7 +56,7 @@ class LostAckTest {
 
     @ParameterizedTest
     @EnumSource
-    void retry_after_lost_commit_applies_the_operation(Operation operation) {
+    void retry_applies_operation_if_commit_never_reached_database(Operation operation) {
         PreparedCall call = operation.prepared(store);
         loseTheCommit(call, Cut.BEFORE_STATEMENT);
         operation.assertFirstResult(call.run().apply(proxied));

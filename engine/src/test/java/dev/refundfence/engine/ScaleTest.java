@@ -196,7 +196,7 @@ class ScaleTest {
     }
 
     @Test
-    void rows_read_do_not_grow_with_refund_count() {
+    void queries_do_not_read_more_rows_as_refunds_accumulate() {
         List<String> growing = new ArrayList<>();
         first.forEach((name, rows) -> {
             String text = String.format(Locale.ROOT, "%,9d rows, then %,9d: %s", rows, second.get(name), name);
@@ -218,7 +218,7 @@ class ScaleTest {
     }
 
     @Test
-    void backlog_does_not_hide_rare_review_reason() {
+    void refund_with_rare_review_reason_is_found_in_large_backlog() {
         store.asOwner(
                 "UPDATE refund_jobs SET review_reason = 'fix_and_resend', waits_for = 'review_fix_and_resend' WHERE operation_key = 'unknown-b-999'");
 
@@ -228,7 +228,7 @@ class ScaleTest {
     }
 
     @Test
-    void api_pagination_continues_past_the_count_limit() {
+    void api_lists_all_pages_even_when_total_count_is_capped() {
         assertThat(List.of(listed("insufficient_balance"), listed(Reviews.HELD_APPROVAL)))
                 .containsOnly(1_100 + MORE_OF_EACH_KIND);
     }
@@ -246,7 +246,7 @@ class ScaleTest {
     }
 
     @Test
-    void dismissed_events_do_not_hide_unmatched_event() {
+    void unmatched_webhook_is_listed_despite_thousands_of_dismissed_ones() {
         store.asOwner("DELETE FROM dismissed_orphans WHERE observation_id ="
                 + " (SELECT id FROM provider_observations WHERE dedup_key = 'succeeded-b-999')");
 

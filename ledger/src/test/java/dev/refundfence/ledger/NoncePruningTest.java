@@ -21,7 +21,7 @@ class NoncePruningTest {
 
     /** A signature dated a whole window ahead is valid for two windows; the minute covers clock skew. */
     @Test
-    void nonce_is_kept_for_two_windows_and_a_minute() throws SQLException {
+    void nonce_is_kept_until_its_request_can_no_longer_be_replayed() throws SQLException {
         seen("needed", 610);
         seen("useless", 665);
         new NoncePruning(nonces, Duration.ofMinutes(5)).prune();
@@ -30,7 +30,7 @@ class NoncePruningTest {
     }
 
     @Test
-    void running_ledger_schedules_its_pruning() {
+    void running_ledger_deletes_expired_nonces_on_schedule() {
         assertThat(ledger.beans(ScheduledAnnotationBeanPostProcessor.class))
                 .flatExtracting(ScheduledAnnotationBeanPostProcessor::getScheduledTasks)
                 .extracting(task -> task.getTask().toString())

@@ -41,7 +41,7 @@ class StartTest {
     }
 
     @Test
-    void unreachable_database_error_omits_password() {
+    void error_omits_password_when_database_is_unreachable() {
         String url = "jdbc:mysql://root:hidden@127.0.0.1:9/books?password=hidden";
 
         assertThatThrownBy(new DatabaseCheck(new DriverManagerDataSource(url), url)::checkServer)
@@ -120,7 +120,7 @@ class StartTest {
     }
 
     @Test
-    void session_that_counts_changed_rows_is_rejected() {
+    void startup_fails_if_driver_counts_changed_instead_of_matched_rows() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.data-source-properties.useAffectedRows=true"))
@@ -131,7 +131,7 @@ class StartTest {
     @Test
     @Tag("long")
     @Tag("ledger")
-    void busy_port_error_includes_port() {
+    void error_includes_port_number_when_port_is_busy() {
         TestLedger first = TestLedger.shared();
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
@@ -143,7 +143,7 @@ class StartTest {
     @Test
     @Tag("long")
     @Tag("ledger")
-    void verify_exit_code_shows_whether_ledger_balances() throws SQLException {
+    void exit_code_of_verify_command_shows_whether_ledger_balances() throws SQLException {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         try (TestLedger ledger = TestLedger.start(schema)) {
             LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
@@ -163,7 +163,7 @@ class StartTest {
     @Test
     @Tag("long")
     @Tag("ledger")
-    void verify_on_empty_schema_exits_with_3() {
+    void verify_command_exits_with_3_on_empty_schema() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThat(verify(schema)).contains("has no ledger tables").endsWith("exit 3\n");
         assertThat(verify(schema)).endsWith("exit 3\n");

@@ -38,7 +38,7 @@ class BatchFailuresIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void full_refund_works_after_cancelling_partial_refund_batch(String provider) {
+    void full_refund_batch_succeeds_after_cancelling_wrong_batch(String provider) {
         List<Purchase> purchases =
                 Stream.generate(() -> Purchase.at(provider)).limit(3).toList();
         ShopBatch wrong = upload(purchases, "tenth", "100", "10");
@@ -64,7 +64,7 @@ class BatchFailuresIT {
     }
 
     @Test
-    void full_refund_includes_unregistered_second_capture() {
+    void full_refund_includes_amount_captured_after_registration() {
         Purchase purchase = Purchase.unregisteredAt("stripe");
         purchase.fake().captureFirstPart(purchase.id(), 4_000, 10_000, "EUR");
         register(purchase, 4_000);

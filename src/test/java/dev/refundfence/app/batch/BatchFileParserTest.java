@@ -69,7 +69,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void line_can_include_payment_and_request_full_balance() throws IOException {
+    void csv_line_can_register_payment_and_refund_it_fully() throws IOException {
         List<BatchLine.Request> lines = requests("""
                 operation_key,payment_id,provider,provider_payment_id,captured,amount,currency,metadata.order
                 a,ticket-1,stripe,pi_1,120,ALL,EUR,4711
@@ -99,7 +99,7 @@ class BatchFileParserTest {
             k;p;;;-5;EUR             | amount_unreadable
             k;p;;;15,50;TWD          | amount_unreadable
             """)
-    void invalid_value_rejects_only_its_line(String line, String code) throws IOException {
+    void invalid_value_rejects_one_csv_line_not_whole_file(String line, String code) throws IOException {
         List<BatchLine> lines = read(utf8(
                 "operation_key;payment_id;provider;provider_payment_id;amount;currency\n" + line + "\nl;p;;;5;EUR\n"));
 
@@ -108,7 +108,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void item_rows_without_an_amount_are_left_out() throws IOException {
+    void rows_for_order_items_without_amount_are_skipped() throws IOException {
         List<BatchLine> lines = read(utf8(HEADER + "k,p,90,EUR\nk,p,,\nk,,,\nl,q,,\n"));
 
         assertThat(lines)

@@ -56,7 +56,7 @@ class BatchLinesIT {
     }
 
     @Test
-    void rechecking_cancelled_batch_skips_individually_cancelled_lines() {
+    void retrying_cancelled_batch_skips_lines_cancelled_individually() {
         List<Purchase> purchases = captureUnregistered("stripe", 12);
         ShopBatch batch = upload(purchases, TICKET, "100", "20");
         whileTrialIsUnsent(batch, () -> {
@@ -78,7 +78,7 @@ class BatchLinesIT {
     }
 
     @Test
-    void corrected_file_refunds_lines_already_marked_as_handled() {
+    void corrected_file_refunds_customers_of_cancelled_batch() {
         Purchase rejected = Purchase.at("stripe");
         requestAndReject(rejected);
         List<Purchase> others = captureUnregistered("stripe", 79);

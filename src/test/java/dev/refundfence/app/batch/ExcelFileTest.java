@@ -137,7 +137,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void waiting_for_another_workbook_times_out() throws IOException {
+    void parsing_times_out_while_waiting_for_another_workbook() throws IOException {
         try (var upload = new UploadedFile()) {
             upload.receive(new ByteArrayInputStream(new Workbook(HEADER, GOOD).bytes()), 1 << 20);
             List<Throwable> meanwhile = new ArrayList<>();
@@ -156,7 +156,7 @@ class ExcelFileTest {
 
     @Test
     @Tag("slow")
-    void shared_strings_have_size_limit() throws IOException {
+    void rejects_workbook_with_oversized_shared_strings() throws IOException {
         assertThat(rejection(withTexts(("<si><t>" + "a".repeat(100_000) + "</t></si>").repeat(520))))
                 .contains(TOO_LARGE);
     }

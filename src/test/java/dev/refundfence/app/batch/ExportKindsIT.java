@@ -35,7 +35,7 @@ class ExportKindsIT {
     private final Shop shop = Shop.at(STACK, SHOP.caller());
 
     @Test
-    void refunds_each_ticket_but_skips_already_refunded_customer() {
+    void ticket_export_refunds_each_ticket_unless_customer_was_refunded() {
         var file = new StringBuilder("Payment,Ticket\n");
         List<String> orders =
                 IntStream.range(0, 5).mapToObj(i -> "pi_two_tickets_" + i).toList();
@@ -96,7 +96,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void adyen_report_refunds_only_amounts_owed() throws InterruptedException {
+    void batch_from_adyen_export_refunds_only_amounts_owed() throws InterruptedException {
         FakeProvider adyen = SharedStack.OTHERS.get("adyen");
         List<String> ids = IntStream.range(0, 4)
                 .mapToObj(i -> adyen.paymentId(4_900_001 + i))
@@ -135,7 +135,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void paypal_export_refunds_only_sales() {
+    void batch_from_paypal_export_refunds_only_sale_transactions() {
         FakeProvider paypal = SharedStack.OTHERS.get("paypal");
         List<String> ids = IntStream.range(0, 4)
                 .mapToObj(i -> paypal.paymentId(5_500_001 + i))
@@ -160,7 +160,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void reuploaded_result_file_still_warns_of_larger_amount() throws IOException, InterruptedException {
+    void retried_batch_still_warns_when_refund_exceeds_exported_amount() throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
         ShopBatch export = ShopBatch.upload(
                 "occasion=no-show&provider=stripe&provider_payment_id_column=Payment&amount=all",

@@ -49,7 +49,7 @@ class ExportTest {
     }
 
     @Test
-    void batch_occasion_is_not_stored_as_refund_metadata() throws IOException {
+    void parsing_export_adds_no_metadata_to_refunds() throws IOException {
         var line = (BatchLine.Parsed)
                 Exports.parse("id\nch_1\n".getBytes(UTF_8), ALL).getFirst();
 
@@ -63,7 +63,7 @@ class ExportTest {
     }
 
     @Test
-    void extra_ticket_row_without_status_is_rejected() throws IOException {
+    void csv_row_with_amount_but_empty_status_is_rejected() throws IOException {
         String order = "id,Ticket,Price,Total,Status\nch_1,1,20,40,paid\nch_1,2,20,,\n";
         String tickets = STRIPE + "&currency=EUR&amount=20&item_column=Ticket";
 
@@ -88,7 +88,7 @@ class ExportTest {
     }
 
     @Test
-    void row_with_own_amount_is_never_skipped_as_duplicate() throws IOException {
+    void csv_row_with_explicit_amount_needs_unique_operation_key() throws IOException {
         byte[] file = "id,Amount,Currency\nch_1,45.00,eur\n".getBytes(UTF_8);
         String result = "operation_key,payment_id,amount,currency,code\nk,p,45.00,EUR,key_repeated\nl,p,45.00,EUR,\n";
 
@@ -113,7 +113,7 @@ class ExportTest {
     }
 
     @Test
-    void rows_of_same_payment_merge_unless_column_distinguishes_them() throws IOException {
+    void rows_of_same_payment_merge_unless_they_are_different_items() throws IOException {
         byte[] tickets = "id,Ticket\nch_1,ann@example.com\nch_1,bob@example.com\n".getBytes(UTF_8);
         String each = STRIPE + "&amount=20.00&currency=EUR";
 
@@ -147,7 +147,7 @@ class ExportTest {
     }
 
     @Test
-    void fixed_amount_is_not_refunded_in_different_currency() throws IOException {
+    void fixed_refund_amount_is_not_applied_to_other_currencies() throws IOException {
         assertThat(read(
                         "id,Currency\nch_1,eur\nch_2,gbp\n",
                         STRIPE + "&amount=20&currency=eur&currency_column=Currency"))
@@ -175,7 +175,7 @@ class ExportTest {
     }
 
     @Test
-    void rejects_possibly_truncated_last_value_that_affects_refund() throws IOException {
+    void rejects_csv_whose_last_value_may_be_cut_off() throws IOException {
         assertThatThrownBy(() -> read("id,Status\nch_1,Paid\nch_2,Fai", ALL))
                 .hasMessageStartingWith("line 3: the file ends");
         assertThat(read("id,Name\nch_1,An", ALL)).containsExactly("ch_1 all");
@@ -204,7 +204,7 @@ class ExportTest {
     }
 
     @Test
-    void summary_recognizes_common_export_formats() throws IOException {
+    void recognizes_common_export_formats() throws IOException {
         assertThat(summary(ATTEMPTS).guess()).isEqualTo(new Guess("stripe", "id", "Amount", "Currency", "EUR", ""));
         assertThat(summary(ATTEMPTS).statuses())
                 .extracting(Status::asWritten, Status::isLeftOutByDefault)
@@ -231,7 +231,7 @@ class ExportTest {
     }
 
     @Test
-    void name_column_is_order_number_only_for_shopify() throws IOException {
+    void shopify_name_column_is_treated_as_order_number() throws IOException {
         byte[] shopify = "id,Name,Financial Status,Lineitem name\nch_1,#1001,paid,Mug\n".getBytes(UTF_8);
 
         assertThat(Exports.firstLine(shopify, ALL)).containsEntry("order_number", "#1001");
@@ -240,7 +240,7 @@ class ExportTest {
     }
 
     @Test
-    void customer_is_stored_only_if_selected() throws IOException {
+    void customer_is_stored_only_if_uploader_selects_customer_column() throws IOException {
         byte[] file = "id,Customer\nch_1,ann@example.com\n".getBytes(UTF_8);
 
         assertThat(Exports.firstLine(file, ALL)).doesNotContainValue("ann@example.com");
@@ -256,14 +256,15 @@ class ExportTest {
             id;Amount;Currency | ch_1;n/a;eur      |
             id;Seats           | ch_1;2            |
             """)
-    void full_refund_records_amount_shown_in_export(String header, String row, Long shownMinor) throws IOException {
+    void parser_keeps_exported_payment_amount_for_full_refunds(String header, String row, Long shownMinor)
+            throws IOException {
         assertThat(Exports.parse((header + "\n" + row + "\n").getBytes(UTF_8), ALL))
                 .extracting("request.export")
                 .containsExactly(new ExportFacts(false, shownMinor, false));
     }
 
     @Test
-    void result_file_keeps_data_needed_for_warnings() throws IOException {
+    void batch_result_csv_keeps_amount_and_refund_status_from_export() throws IOException {
         byte[] file =
                 "id,Ticket,Amount,Currency,Status\nch_1,1,45.00,eur,Paid\nch_1,2,45.00,eur,Refunded\n".getBytes(UTF_8);
         String tickets = STRIPE + "&amount=20&currency=EUR&item_column=Ticket&customer_column=Ticket";

@@ -47,7 +47,7 @@ class GatewayOutageIT {
     private BatchScene scene;
 
     @Test
-    void outage_needs_review_only_for_unconfirmed_mollie_calls() throws Exception {
+    void after_outage_only_mollie_refunds_with_unknown_outcome_need_review() throws Exception {
         try (FakeProvider stripeFake = new FakeStripe();
                 FakeProvider mollieFake = new FakeMollie();
                 BatchScene started = new BatchScene(

@@ -40,7 +40,7 @@ class LateRegistrationIT {
     private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
 
     @Test
-    void late_registration_adds_shop_id_to_exported_payment() throws IOException {
+    void shop_can_add_its_id_to_payment_imported_by_batch() throws IOException {
         SharedStack.STRIPE.capture("pi_late_1", 8_000, "eur");
         refundTwentyFromExport("ch_late_1");
 

@@ -39,7 +39,7 @@ class PaymentRowsTest {
             Received Settled Refunded                 | P1 20.00 EUR, refunded in file
             Settled Chargeback ChargebackReversed     | P1 20.00 EUR, refunded in file
             """)
-    void adyen_rows_of_one_payment_become_one_line(String steps, String line) throws IOException {
+    void adyen_rows_of_same_payment_become_one_refund(String steps, String line) throws IOException {
         List<String> rows = List.of(steps.split(" ")).stream()
                 .map(step -> "P1," + step + ",EUR,45.00\n")
                 .toList();
@@ -49,7 +49,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void amount_comes_from_the_capture() throws IOException {
+    void payment_amount_comes_from_capture_row() throws IOException {
         List<String> rows =
                 List.of("P1,Authorised,EUR,60.00\n", "P1,SentForSettle,EUR,45.00\n", "P1,Settled,EUR,44.10\n");
 
@@ -58,7 +58,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void net_amount_is_not_refunded() throws IOException {
+    void net_amount_column_is_not_used_as_refund_amount() throws IOException {
         String header = ADYEN_HEADER.strip() + ",Captured (PC)\n";
         String settled = "P1,Settled,EUR,44.10,-45.00\n";
 
@@ -72,7 +72,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void payment_with_several_captures_has_no_amount() throws IOException {
+    void amount_is_unknown_for_payment_with_several_captures() throws IOException {
         List<String> rows = List.of("P1,Settled,EUR,30.00\n", "P1,Settled,EUR,15.00\n");
 
         assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=all")).containsExactly("several_captures");
@@ -80,7 +80,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void refund_row_causes_warning_without_status_column() throws IOException {
+    void warns_of_earlier_refund_in_export_without_status_column() throws IOException {
         assertThat(read(ADYEN_HEADER, List.of("P1,Refunded,EUR,45.00\n"), ADYEN + "&amount=20&status_column="))
                 .containsExactly("P1 20.00 EUR, refunded in file");
     }
@@ -145,7 +145,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void unrecognized_export_uses_common_status_values() throws IOException {
+    void unknown_export_format_falls_back_to_common_status_names() throws IOException {
         List<String> rows = List.of("pi_1,Refunded\n", "pi_2,Failed\n", "pi_1,Paid\n", "pi_2,Paid\n");
 
         assertThat(read("id,Status\n", rows, "occasion=x&provider=stripe&provider_payment_id_column=id&amount=all"))

@@ -83,7 +83,7 @@ class SubmitIT {
     }
 
     @Test
-    void huge_file_reserves_keys_only_shortly_before_sending() throws Exception {
+    void huge_batch_creates_refunds_gradually_instead_of_upfront() throws Exception {
         // Without Temporal nothing is sent, and no worker competes for the machine.
         stack.temporal().close();
         NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 10_000));

@@ -76,7 +76,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void second_export_with_new_keys_needs_confirmation() throws IOException {
+    void resubmitting_payments_with_new_operation_keys_needs_confirmation() throws IOException {
         Path file = file(line("exported", "5", ""));
         assertThat(refunds("submit", "--yes", file)).endsWith("exit 0");
         Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
@@ -98,7 +98,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void each_warning_is_confirmed_separately() throws IOException {
+    void confirming_one_batch_warning_does_not_confirm_others() throws IOException {
         assertThat(refunds("submit", "--yes", file(line("has_money", "20", ""))))
                 .endsWith("exit 0");
         Path file = file(
@@ -135,7 +135,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void refund_made_after_preview_sends_line_to_review() throws IOException {
+    void batch_refund_needs_review_if_payment_was_refunded_after_preview() throws IOException {
         SharedStack.STRIPE.capture("pi_overtaken", 10_000, "eur");
         Path file = file("overtaken;stripe;pi_overtaken;100;30;;EUR\r\n");
         String path = "/v1/batches/" + id(refunds("submit", file));
@@ -154,7 +154,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void recheck_keeps_earlier_result_and_reuses_preview() throws IOException {
+    void retrying_unpaid_lines_does_not_overwrite_earlier_result_file() throws IOException {
         Path file =
                 file(line("again_1", "5", ""), line("again_2", "1.500", ""), "again_3;stripe;pi_again_3;;5;;EUR\r\n");
         String first = refunds("submit", "--yes", file);
@@ -190,7 +190,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void different_exports_of_same_payments_refund_once() throws IOException {
+    void two_exports_of_same_payments_refund_each_payment_once() throws IOException {
         List.of("pi_export_1", "pi_export_2").forEach(payment -> SharedStack.STRIPE.capture(payment, 8_000, "eur"));
         String declined = SharedStack.STRIPE.addFailedCharge("pi_export_1");
         Path export = Files.writeString(folder.resolve("export.csv"), """

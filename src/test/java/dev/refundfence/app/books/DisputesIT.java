@@ -30,7 +30,7 @@ class DisputesIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void shop_cannot_refund_on_top_of_chargeback() {
+    void shop_cannot_refund_amount_already_charged_back() {
         takes("fraud");
         long orphans = SHOP.observationsOfNoRefund();
 
@@ -63,7 +63,7 @@ class DisputesIT {
     }
 
     @Test
-    void shop_reported_dispute_loss_counts_once_alongside_stripes() {
+    void lost_dispute_reported_by_shop_and_stripe_is_deducted_once() {
         takes("told");
         String path = "/v1/payments/told/dispute";
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp_told\",\"lost_minor\":100}";

@@ -74,7 +74,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, needs_response, lost", "adyen, CHARGEBACK, SECOND_CHARGEBACK"})
-    void small_lost_dispute_releases_a_held_refund(String provider, String open, String lost)
+    void held_refund_is_sent_after_much_smaller_dispute_is_lost(String provider, String open, String lost)
             throws InterruptedException {
         Purchase purchase = Purchase.at(provider, 20_000);
         purchase.fake().limitDisputeTo(purchase.id(), 2_000);
@@ -119,7 +119,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void early_cancel_blocks_later_refund_request(String provider) {
+    void cancel_arriving_before_refund_request_prevents_refund(String provider) {
         Purchase purchase = Purchase.at(provider);
 
         assertThat(purchase.cancel(REFUND).brief()).isEqualTo("200 cancelled");
@@ -134,7 +134,8 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, dashboard", "stripe, desk", "adyen, dashboard", "adyen, desk"})
-    void top_up_does_not_send_replaced_refund(String provider, String replacedAt) throws InterruptedException {
+    void balance_top_up_does_not_send_refund_already_paid_elsewhere(String provider, String replacedAt)
+            throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         purchase.fake().simulateLowBalance(purchase.id());
         purchase.ask(REFUND, 3_000);
@@ -193,7 +194,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void already_paid_refund_is_not_reported_as_failed(String provider) throws InterruptedException {
+    void refund_paid_another_way_is_not_reported_as_failed(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.ask(REFUND, 3_000);

@@ -71,7 +71,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void pending_refund_cannot_be_declared_unpaid() {
+    void operator_cannot_mark_pending_refund_as_unpaid() {
         PaymentScene payment = captured("slowbank", 10_000, "EUR");
         STRIPE.setInitialStatus(payment.atStripe(), "pending");
         payment.ask("slowbank", 3_000);
@@ -104,7 +104,7 @@ class PaymentBalanceIT {
 
     /** This shop's daily limit is the payment's amount. */
     @Test
-    void cancelled_operator_request_frees_shop_key_and_limit() {
+    void shop_can_refund_after_operators_competing_request_is_rejected() {
         try (Shop limited = Shop.at(STACK, "limited")) {
             PaymentScene payment =
                     captured(new PaymentScene(limited, "limited", "withdrawn", new Money(10_000, "EUR")));
@@ -124,7 +124,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void rejects_manual_payout_for_refund_returned_by_dispute() {
+    void rejects_manual_payout_for_returned_refund_of_disputed_payment() {
         PaymentScene payment = captured("contested_refund", 8_400, "EUR");
         payment.refund(8_400, "succeeded");
         payment.dispute("created", "needs_response");
@@ -166,7 +166,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void released_uncaptured_amount_is_not_counted_as_refund() {
+    void release_of_uncaptured_amount_is_not_counted_as_refund() {
         PaymentScene payment = registered(scene("partial", 9_000, "EUR"));
         STRIPE.capturePartWithRestAsRefund(payment.atStripe(), 9_000, 16_000, "eur");
 
@@ -178,7 +178,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void settlement_file_chargeback_reserves_balance_until_confirmed() throws IOException {
+    void unconfirmed_chargeback_in_settlement_file_reduces_refundable_balance() throws IOException {
         // Until the fake knows the payment, its reads answer nothing.
         PaymentScene payment = registered(scene("reported", 4_700, "EUR"));
         Path report = Files.writeString(folder.resolve("report.csv"), """
@@ -208,7 +208,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void payment_of_unknown_account_is_not_registered() {
+    void payment_of_unknown_provider_account_is_not_registered() {
         Response registration = scene("otheraccount", 5_000, "EUR").register("acct_seller17/test");
 
         System.out.println("otheraccount: registration " + registration.brief());

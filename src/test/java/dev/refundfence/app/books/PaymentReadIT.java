@@ -39,7 +39,7 @@ class PaymentReadIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"USD", "ISK"})
-    void refund_registered_in_wrong_currency_is_not_sent(String currency) {
+    void refund_is_not_sent_if_payment_has_wrong_currency(String currency) {
         String name = "as" + currency;
         STRIPE.capture("pi_" + name, 9_000_000, "eur");
         register(name, "pi_" + name, 90_000, currency);
@@ -69,7 +69,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void seller_and_wrong_mode_events_are_listed_as_unmatched() {
+    void webhooks_for_another_account_or_mode_are_stored_as_unmatched() {
         STRIPE.capture("pi_ofseller", 3_000, "eur");
         STRIPE.refundInDashboard("pi_ofseller", 3_000);
         long orphans = SHOP.observationsOfNoRefund();
@@ -93,7 +93,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void dispute_without_webhook_still_holds_refund() {
+    void dispute_blocks_refund_even_if_its_webhook_never_arrives() {
         STRIPE.capture("pi_quarrel", 10_000, "eur");
         STRIPE.dispute("pi_quarrel", "needs_response");
         register("quarrel", "pi_quarrel", 10_000, "EUR");

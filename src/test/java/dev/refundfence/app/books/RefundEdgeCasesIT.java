@@ -50,7 +50,7 @@ class RefundEdgeCasesIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void insufficient_balance_resend_needs_approval_and_new_key() {
+    void resend_after_insufficient_funds_needs_approval_and_new_idempotency_key() {
         STRIPE.rejectNext("pi_poor", NO_MONEY);
         refund("poor", "manual_review");
         assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
@@ -63,7 +63,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void stripe_events_trigger_lookup_and_supply_bank_reference() {
+    void bank_reference_is_fetched_after_stripe_webhook() {
         refund("thin", "succeeded");
         tell(STRIPE.latestRefundEventJson("evt_arn", "refund.updated", "pi_thin")
                 .replace(
@@ -135,7 +135,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void caller_text_stays_out_of_workflow_history() {
+    void free_text_from_caller_stays_out_of_temporal_history() {
         takes("text");
         SHOP.refunds()
                 .request(new NewRefund(
@@ -182,7 +182,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void signed_read_works_while_tables_block_writes() throws SQLException {
+    void signed_get_request_succeeds_while_backup_locks_tables() throws SQLException {
         takes("backup");
         try (var backup = Invariants.asOwner(STACK.applicationSchema()).getConnection();
                 var statement = backup.createStatement()) {
@@ -193,7 +193,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void application_records_its_database_in_temporal_namespace() {
+    void temporal_namespace_records_which_database_uses_it() {
         assertThat(SHOP.temporal
                         .newUntypedWorkflowStub(TemporalServer.DATABASE_BINDING_WORKFLOW_ID)
                         .describe()
@@ -208,7 +208,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void stripe_dispute_webhook_holds_refund() {
+    void stripe_dispute_webhook_puts_refund_on_hold() {
         takes("charged_back");
         tell(
                 "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");

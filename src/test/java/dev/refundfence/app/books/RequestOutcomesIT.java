@@ -46,7 +46,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void stripe_decline_for_unknown_dispute_holds_refund(String result, String state, long paid)
+    void refund_goes_on_hold_when_stripe_decline_reveals_dispute(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"charge_disputed\"");
@@ -92,7 +92,7 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void declined_operator_refund_stays_in_inbox_until_handled() {
+    void operators_declined_refund_stays_in_inbox_until_handled() {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"expired_card\"");
         String key = purchase.key("return");
@@ -120,7 +120,7 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void rejects_request_listing_itself_as_earlier_refund() {
+    void rejects_refund_request_that_lists_itself_as_already_refunded() {
         Purchase purchase = Purchase.at("adyen");
 
         Response answer = SHOP.post(
@@ -138,7 +138,8 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void earlier_manual_payout_counts_once_and_blocks_nothing(String provider) throws InterruptedException {
+    void imported_manual_payout_is_counted_once_and_allows_further_refunds(String provider)
+            throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();
         assertThat(SHOP.put(path, withHistory(purchase, "")).body().toString()).contains("paid_another_way");

@@ -78,7 +78,7 @@ class ProviderCheckTest {
     }
 
     @Test
-    void prerequisites_report_missing_event_type() throws Exception {
+    void setup_check_reports_missing_webhook_subscription() throws Exception {
         try (var paypal = new FakePayPal()) {
             var account =
                     new TestAccount(InstalledProviders.types().get("paypal"), paypal.address(), paypal.settings());
@@ -94,7 +94,7 @@ class ProviderCheckTest {
     }
 
     @Test
-    void prerequisites_fail_for_unknown_or_uncaptured_payment() throws Exception {
+    void setup_check_fails_for_unknown_or_uncaptured_payment() throws Exception {
         try (FakeProvider fake = FakeProvider.start("mollie")) {
             var account = new TestAccount(InstalledProviders.types().get("mollie"), fake.address(), fake.settings());
             fake.capture(fake.paymentId(1), 10_000, "EUR");
@@ -109,7 +109,7 @@ class ProviderCheckTest {
     }
 
     @Test
-    void command_hides_secrets_and_rejects_live_key(@TempDir Path folder) throws Exception {
+    void command_hides_secrets_and_rejects_live_api_key(@TempDir Path folder) throws Exception {
         try (FakeProvider mollie = FakeProvider.start("mollie")) {
             mollie.capture("tr_1", 10_000, "EUR");
             String key = mollie.settings().get("api-key");

@@ -18,7 +18,7 @@ class CallerCommandsTest {
     Path home;
 
     @Test
-    void unreachable_application_error_explains_fix() throws IOException {
+    void command_explains_what_to_do_when_server_is_unreachable() throws IOException {
         Path stack = Files.createDirectories(home.resolve(".cache/stack"));
         Files.writeString(LoginFile.path(stack), "caller.shop=a secret for tests, longer than 32 bytes");
         var fixture = new CommandFixture(home, Map.of("application", "http://127.0.0.1:1"));

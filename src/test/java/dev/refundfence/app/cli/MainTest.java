@@ -54,7 +54,7 @@ class MainTest {
     }
 
     @Test
-    void verify_lists_differences_and_fails_if_any_exist() {
+    void verify_command_lists_inconsistencies_and_fails_if_any_exist() {
         var differences = List.of(new Inconsistency("reserved_minor", "payment shop/p", 15, 1));
 
         assertThat(new Verify().printFindings(new Verify.Findings(List.of(), 3), new PrintWriter(out)))

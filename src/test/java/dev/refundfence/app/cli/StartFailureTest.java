@@ -9,7 +9,7 @@ import org.springframework.boot.web.server.PortInUseException;
 
 class StartFailureTest {
     @Test
-    void wrapped_missing_service_error_keeps_its_exit_code() {
+    void exit_code_is_preserved_when_startup_exception_is_wrapped() {
         Throwable wrapped = wrap(StartupException.serviceUnusable("no database at db:3306", null));
 
         assertThat(StartupException.findIn(wrapped))
@@ -29,7 +29,7 @@ class StartFailureTest {
     }
 
     @Test
-    void busy_port_error_lists_relevant_settings() {
+    void error_for_port_in_use_lists_port_settings() {
         assertThat(StartupException.findIn(wrap(new PortInUseException(8080))))
                 .get()
                 .satisfies(failure ->

@@ -80,7 +80,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void provider_fields_are_returned_and_fixed_per_key() throws Exception {
+    void provider_specific_fields_are_returned_and_cannot_change_on_retry() throws Exception {
         captureAtStripe(euros(100));
         var plain = new NewRefund(id, new NewPayment(intent, "stripe", intent, euros(100)), euros(30));
         NewRefund request = plain.withProviderFields(Map.of("reverse_transfer", false));
@@ -110,7 +110,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void rejects_second_click_with_stale_balance() throws Exception {
+    void rejects_refund_if_balance_changed_since_caller_read_it() throws Exception {
         var first = new NewRefund(id, id, euros(30)).ifRefundableIs(euros(100));
         var rest = NewRefund.remainingBalance(id + 3, id, "EUR").withReason("cancelled", Map.of());
         assertThat(refunds.request(first)).isEqualTo(new Acceptance.Accepted());
@@ -128,7 +128,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void request_during_pause_is_accepted_and_completes_later() throws Exception {
+    void refund_requested_while_provider_is_paused_completes_later() throws Exception {
         var request = new NewRefund(id, id, euros(30));
         pauseSends(true);
         RefundOutcome early;
@@ -178,7 +178,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void payment_ids_map_one_to_one() {
+    void shop_and_provider_payment_ids_map_one_to_one() {
         assertThat(refunds.register(payment)).isEqualTo(new Registration.AlreadyRegistered());
         assertThat(List.of(
                         refunds.register(new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100))),
@@ -188,7 +188,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void repeated_registration_does_not_undo_additional_capture() {
+    void registering_payment_again_does_not_undo_additional_capture() {
         var first = new NewPayment(id + 2, "ledger", payment.providerPaymentId() + 2, euros(40));
         var both = new NewPayment(id + 2, "ledger", first.providerPaymentId(), euros(100));
         refunds.register(first);
@@ -201,7 +201,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void declared_earlier_refund_is_not_paid_again() throws Exception {
+    void refund_imported_from_previous_system_is_not_paid_again() throws Exception {
         Instant then = Instant.now().minus(Duration.ofDays(200));
         captureAtStripe(euros(100));
         refundElsewhere(euros(30), then);
@@ -245,7 +245,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void shop_id_can_be_added_to_payment_later() throws Exception {
+    void shop_can_add_its_own_payment_id_later() throws Exception {
         captureAtStripe(euros(100));
         refunds.request(new NewRefund(id, new NewPayment("stripe", intent), euros(30)));
         refunds.await(id, PATIENCE);
@@ -262,7 +262,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void rejects_inline_payment_that_contradicts_registration() {
+    void rejects_refund_whose_payment_details_contradict_registered_payment() {
         var other = new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100));
 
         assertThat(rejection(new NewRefund(id, other, euros(30)))).isEqualTo("payment_conflict");
@@ -284,7 +284,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void excess_request_stays_rejected_after_balance_is_restored() throws Exception {
+    void refund_exceeding_balance_stays_rejected_after_balance_is_restored() throws Exception {
         refunds.request(new NewRefund(id, id, euros(70)));
         refunds.await(id, PATIENCE);
         var more = new NewRefund(id + 2, id, euros(31));
@@ -306,7 +306,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void disputed_payment_holds_its_refund() {
+    void refund_of_disputed_payment_is_put_on_hold() {
         dispute();
 
         assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
@@ -354,7 +354,7 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void repeating_cancelled_request_reports_key_as_cancelled() {
+    void repeating_cancelled_request_reports_that_it_was_cancelled() {
         var request = new NewRefund(id, "unknown-" + id, euros(30));
         assertThat(refunds.request(request)).isInstanceOf(Acceptance.Deferred.class);
 

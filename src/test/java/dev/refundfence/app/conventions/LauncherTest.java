@@ -103,7 +103,7 @@ class LauncherTest {
     }
 
     @Test
-    void install_deploys_only_to_a_given_repository(@TempDir Path home) throws Exception {
+    void install_command_publishes_only_to_explicitly_given_repository(@TempDir Path home) throws Exception {
         project(home, "echo maven $*");
 
         assertThat(in(home, "install -o")).contains(" -o install\n").endsWith("exit 0");
@@ -144,7 +144,7 @@ class LauncherTest {
     }
 
     @Test
-    void serve_migrates_first_and_runs_without_the_migration_password(@TempDir Path home) throws Exception {
+    void serve_command_migrates_database_then_runs_without_migration_password(@TempDir Path home) throws Exception {
         project(home, "exit 0");
         for (String tool : List.of("java", "javac")) {
             script(
@@ -169,7 +169,7 @@ class LauncherTest {
     }
 
     @Test
-    void wrapper_is_preferred_to_an_installed_maven(@TempDir Path home) throws Exception {
+    void maven_wrapper_is_preferred_to_installed_maven(@TempDir Path home) throws Exception {
         project(home, "echo the installed one ran");
         script(home.resolve("mvnw"), "echo the wrapper ran");
 
@@ -189,7 +189,7 @@ class LauncherTest {
     }
 
     @Test
-    void empty_variable_counts_as_unset(@TempDir Path home) throws Exception {
+    void empty_environment_variable_counts_as_unset(@TempDir Path home) throws Exception {
         project(home, "echo ${CHROMIUM-unset} ${REFUNDS_DB_URL-unset} ${KEPT-unset}");
 
         assertThat(in(home, "mvn", Map.of("CHROMIUM", "", "REFUNDS_DB_URL", "", "KEPT", "kept", "PEM", "a\nKEPT=\nb")))
@@ -197,7 +197,7 @@ class LauncherTest {
     }
 
     @Test
-    void empty_threshold_is_passed_on_for_validation(@TempDir Path home) throws Exception {
+    void empty_threshold_variable_is_passed_to_application_for_validation(@TempDir Path home) throws Exception {
         project(home, "echo \"[${REFUNDS_APPROVAL_ABOVE_EUR-unset}]\"");
 
         assertThat(in(home, "mvn", Map.of("REFUNDS_APPROVAL_ABOVE_EUR", ""))).endsWith("[]\nexit 0");

@@ -54,7 +54,7 @@ class InstancesIT {
     }
 
     @Test
-    void rolling_restart_loses_no_response() {
+    void rolling_restart_loses_no_provider_response() {
         long succeededBefore = shop.count("succeeded");
         long accepted;
         try (Load load = Load.start(stack, shop, "rolling", instances)) {

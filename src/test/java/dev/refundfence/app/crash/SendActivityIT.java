@@ -152,7 +152,7 @@ class SendActivityIT {
 
     /** The new run repeats the claim with a new id, and finds the refund taken. */
     @Test
-    void activity_reset_before_send_refunds_once() {
+    void resetting_temporal_activity_before_send_pays_refund_once() {
         Refund refund = held.requestAndHold(Moment.BEFORE_REQUEST);
         var logs = new ProcessLogs(folder);
         long claims = logs.ended(refund.key(), "claim");
@@ -194,7 +194,7 @@ class SendActivityIT {
     }
 
     @Test
-    void paused_send_does_not_block_its_refund() {
+    void refund_completes_even_if_its_send_activity_is_paused() {
         Refund paid = held.requestAndHold(Moment.RESPONSE_RECEIVED);
         Refund unsent = held.requestAndHold(Moment.SEND_STARTED);
         Refund cancelled = held.requestAndHold(Moment.SEND_STARTED);

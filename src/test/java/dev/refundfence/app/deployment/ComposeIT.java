@@ -92,7 +92,7 @@ class ComposeIT {
     }
 
     @Test
-    void documented_refund_example_works_with_bearer_key() throws Exception {
+    void documented_refund_example_works_with_bearer_token() throws Exception {
         SHELL.run(Guide.block("compose", "deploy/test-payment"));
         awaitPaid("return-1");
 

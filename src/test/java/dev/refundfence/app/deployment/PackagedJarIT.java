@@ -78,7 +78,7 @@ class PackagedJarIT {
     }
 
     @Test
-    void one_plugin_webhook_marks_two_refunds_as_returned() {
+    void single_webhook_from_provider_plugin_marks_two_refunds_returned() {
         try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
             List<String> keys = List.of("paper-1", "paper-2");
             keys.forEach(key -> requestPaperRefund(shop, key));

@@ -117,7 +117,7 @@ class ProductionIT {
     @Order(1)
     @Tag("long")
     @Tag("cluster")
-    void cold_instance_accepts_forty_concurrent_refunds() {
+    void just_started_instance_accepts_forty_concurrent_refunds() {
         SHOP.capture("busy", 4_000, "TWD");
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -179,7 +179,7 @@ class ProductionIT {
     }
 
     @Test
-    void request_span_contains_route_instead_of_path() {
+    void trace_span_contains_route_template_instead_of_actual_path() {
         String trace = "1bf7651916cd43dd8448eb211c80319c";
 
         IntakeClient.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
@@ -190,7 +190,7 @@ class ProductionIT {
     }
 
     @Test
-    void failed_request_span_omits_request_content() {
+    void trace_of_failed_request_omits_request_content() {
         String trace = "2cf7651916cd43dd8448eb211c80319c";
 
         RestClient.create()
@@ -230,7 +230,7 @@ class ProductionIT {
     }
 
     @Test
-    void clients_and_settlement_files_work_under_context_path(@TempDir Path folder) throws Exception {
+    void clients_and_settlement_uploads_work_under_url_prefix(@TempDir Path folder) throws Exception {
         issuer.accounts.put("cli", new Account("cli@shop.example", BOTH));
         assertThat(new HttpRefundClient(URI.create(url), CALLER, SharedStack.SECRET + CALLER).status("none"))
                 .isEmpty();
@@ -318,7 +318,7 @@ class ProductionIT {
     }
 
     @Test
-    void rejects_foreign_old_or_anonymous_tokens() throws JOSEException {
+    void rejects_foreign_outdated_or_anonymous_login_tokens() throws JOSEException {
         issuer.accounts.put("tom", new Account("tom@shop.example", BOTH));
         List<Consumer<JwtClaimsSet.Builder>> faults = List.of(
                 claims -> claims.audience(List.of(AuthorizationServer.CLIENT)),

@@ -94,7 +94,7 @@ class BundlesTest {
 
     /** Checking English is enough, because another test checks that both languages have the same keys. */
     @Test
-    void every_displayed_constant_has_messages() {
+    void every_displayed_enum_value_has_translations() {
         assertHasMessages(MoneyStatus.values(), "status.", "where.", "when.");
         assertHasMessages(ReviewReason.values(), "cause.", "about.", "advice.");
         assertHasMessages(CaseReason.values(), "cause.", "about.", "advice.");
@@ -139,7 +139,7 @@ class BundlesTest {
     void every_type_of_event_has_a_message() {
         String store = text(HOME.resolve("engine/src/main/java"), ".java");
 
-        assertThat(all("\"((?:refund|outside|batch)\\.[a-z_]+)\"", store))
+        assertThat(all("\"((?:refund|external|batch)\\.[a-z_]+)\"", store))
                 .contains("refund.succeeded", "external.recorded", "batch.finished")
                 .allSatisfy(type -> assertThat(ENGLISH).containsKey("event." + type));
     }
@@ -211,7 +211,7 @@ class BundlesTest {
     }
 
     @Test
-    void only_bundle_markup_is_rendered_unescaped() {
+    void only_html_from_message_bundles_is_rendered_unescaped() {
         assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
                 .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
         assertThat(TEMPLATES).doesNotContain("[(");

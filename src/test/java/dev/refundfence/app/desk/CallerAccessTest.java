@@ -182,7 +182,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void restricted_operator_is_rejected_on_other_routes() {
+    void operator_limited_to_some_callers_cannot_use_other_routes() {
         var routes = desk.context.getBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
         Set<String> rejected = new TreeSet<>();
         routes.getHandlerMethods()
@@ -222,7 +222,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void restricted_operator_can_read_api_specification() {
+    void operator_limited_to_some_callers_can_read_api_specification() {
         assertThat(outsider.get("/operator/v1/api-docs").status()).isEqualTo(200);
     }
 

@@ -114,7 +114,7 @@ class DeskCommonTasksIT {
     }
 
     @Test
-    void operator_resolves_twenty_identical_reviews() {
+    void operator_resolves_twenty_refunds_in_review_for_same_reason() {
         List<String> keys =
                 IntStream.range(0, 20).mapToObj(i -> "return-" + (19000 + i)).toList();
         scene.refundedByHand(keys, AMOUNT);
@@ -138,7 +138,7 @@ class DeskCommonTasksIT {
     }
 
     @Test
-    void operator_records_twenty_mismatched_amounts() {
+    void operator_resolves_twenty_refunds_paid_with_different_amount() {
         List<String> keys =
                 IntStream.range(0, 20).mapToObj(i -> "return-" + (19100 + i)).toList();
         keys.forEach(key -> scene.wrongAmount(key, new Money(3_000 + 100 * keys.indexOf(key), "EUR"), "Too small"));
@@ -171,7 +171,7 @@ class DeskCommonTasksIT {
     }
 
     @Test
-    void operator_reconciles_day_with_one_difference(@TempDir Path folder) throws IOException {
+    void operator_reconciles_daily_settlement_file_with_one_discrepancy(@TempDir Path folder) throws IOException {
         scene.ask("return-18003", AMOUNT, "Too large");
         scene.shop.awaitState("return-18003", "succeeded");
         String paid = scene.shop.refunds().status("return-18003").orElseThrow().providerRefundId();

@@ -62,7 +62,7 @@ class DeskDayIT {
 
     @Test
     @Order(1)
-    void open_page_announces_change_without_reloading() {
+    void open_page_shows_change_notice_without_reloading() {
         ann.page.clock().install();
         assertThat(ann.open("/desk").assertAccessible().text()).contains("Nothing needs your attention");
         scene.wrongAmount("return-20418", new Money(24900, "EUR"), "Arrived damaged");
@@ -101,7 +101,7 @@ class DeskDayIT {
 
     @Test
     @Order(2)
-    void lost_request_is_shown_as_outcome_unknown() {
+    void unanswered_provider_call_is_shown_as_outcome_unknown() {
         // The pause stops the resend, so the outcome stays unknown while the page is read.
         scene.stripe.injectFaults(DeskScene.atStripe("return-20391"), FakeProvider.Fault.REQUEST_IS_LOST);
         scene.stripe.beforeRefunding(payment -> scene.shop.allowSendsTo("stripe", false));
@@ -188,7 +188,7 @@ class DeskDayIT {
 
     @Test
     @Order(4)
-    void operator_resolves_returns_unmatched_events_and_wrong_records() {
+    void operator_clears_inbox_of_returned_refunds_and_unmatched_webhooks() {
         scene.stripe.capture("pi_stranger", 500, "eur");
         scene.stripe.refundInDashboard("pi_stranger", 500);
         scene.tell("stranger", "");
@@ -207,7 +207,7 @@ class DeskDayIT {
         assertThat(bob.open("/desk/many?cause=orphans").text()).contains("Stripe · refunded");
         assertThat(bob.open("/desk/many?cause=events").text())
                 .contains("Showing 1")
-                .doesNotContainPattern("(refund|outside|batch)\\.[a-z]");
+                .doesNotContainPattern("(refund|external|batch)\\.[a-z]");
         assertThat(bob.open("/desk")
                         .follow("Unmatched provider events")
                         .type("Reason", "another caller's")
@@ -249,7 +249,7 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void menu_counts_refund_awaiting_approval() {
+    void menu_badge_counts_refund_awaiting_approval() {
         scene.ask("return-30001", new Money(90_000, "CHF"), "Never arrived");
         assertThat(bob.open("/desk").page.locator("nav .count").innerText()).isEqualTo("1");
         assertThat(bob.open(scene.page("refund", "return-30001")).text())
@@ -263,7 +263,7 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void second_instance_shares_session_but_applies_own_roles() {
+    void login_works_on_second_instance_with_that_instances_roles() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_0_ROLES_0", "viewer", "REFUNDS_OPERATORS_0_ROLES_1", "viewer"));
         restarted.start();

@@ -166,7 +166,7 @@ class DeskIT {
     }
 
     @Test
-    void bulk_decision_skips_refund_that_changed() {
+    void bulk_decision_skips_refund_that_changed_after_page_loaded() {
         List.of("desk-many-1", "desk-many-2").forEach(key -> scene.rejectedForNow(key, AMOUNT));
         bob.open("/desk")
                 .follow("Review in bulk for “Fix a problem, then resend")
@@ -205,7 +205,7 @@ class DeskIT {
     }
 
     @Test
-    void difference_can_be_refunded_after_already_paid_decision() {
+    void remainder_can_be_refunded_after_marking_refund_as_already_paid() {
         scene.shop.allowSendsTo("stripe", false);
         try {
             scene.ask("jacket", new Money(3490, "EUR"), "Too small");
@@ -242,7 +242,7 @@ class DeskIT {
     }
 
     @Test
-    void returned_external_refund_opens_case_on_payment() {
+    void failed_dashboard_refund_that_replaced_ours_appears_in_inbox() {
         scene.refundedByHand("return-40212", AMOUNT);
         assertThat(ann.open(scene.page("refund", "return-40212"))
                         .assertAccessible()
@@ -271,7 +271,7 @@ class DeskIT {
     }
 
     @Test
-    void paused_provider_shows_alert_and_wait_reason() {
+    void desk_shows_alert_and_reason_when_provider_is_paused() {
         try {
             bob.open("/desk")
                     .follow("Providers")

@@ -243,7 +243,7 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void full_month_is_totaled_and_exported() throws Exception {
+    void full_month_of_refunds_is_totaled_and_exported() throws Exception {
         LocalDate last = LocalDate.now(ZoneOffset.UTC).minusDays(30);
         LocalDate first = last.minusDays(29);
         String month = "?when=given_back&from=" + first + "&to=" + last;
@@ -265,7 +265,7 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void daily_statement_stays_small_after_forty_days() throws Exception {
+    void daily_reconciliation_report_stays_small_after_forty_days() throws Exception {
         for (int i = 0; i < TRIES; i++) {
             assertThat(slowPage("/desk/reconciliation/statement?id=1"))
                     .contains("differences are unresolved", "Different amount");

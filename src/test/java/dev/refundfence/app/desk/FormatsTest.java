@@ -27,7 +27,7 @@ class FormatsTest {
     private static final CurrentUser USER = new CurrentUser("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
-    void page_and_download_explain_difference_identically() {
+    void page_and_download_describe_settlement_discrepancy_identically() {
         for (DifferenceKind kind : DifferenceKind.values()) {
             assertThat(message("difference." + kind.word())).isEqualTo(kind.title());
             assertThat(message("explanation." + kind.word()))

@@ -104,7 +104,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void desk_and_api_return_same_results() {
+    void desk_and_api_return_same_results_for_operator_actions() {
         List<String> wrong = new ArrayList<>();
         System.out.printf(Locale.ROOT, "%-38s | %-18s | %s%n", "command", "desk", "API");
         for (Command command : table()) {
@@ -120,7 +120,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void bulk_form_rejects_decision_needing_per_refund_details() {
+    void bulk_form_rejects_decision_that_needs_details_for_each_refund() {
         assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get())
                 .isEqualTo("bulk_not_supported");
     }

@@ -45,7 +45,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void banner_shows_cause_and_command_to_run() {
+    void recovery_mode_banner_shows_cause_and_command_to_run() {
         assertThat(desk.as("vera").open("/desk/find").text()).doesNotContain(BANNER);
 
         setState("cause = 'server_changed'");
@@ -86,7 +86,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void missing_commit_offers_only_data_lost_option() {
+    void operator_must_declare_data_loss_when_database_commit_is_missing() {
         setState("cause = 'commit_missing'");
 
         assertThat(desk.as("ann").open(PAGE).select("input[name=outcome]").eachAttr("value"))
@@ -94,7 +94,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void restricted_operator_sees_no_recovery_details() {
+    void operator_limited_to_some_callers_sees_no_recovery_details() {
         setState("cause = 'result_missing', detail = 'refund shop/RMA-5 ended as succeeded'");
         Visitor limited = new Visitor(desk).logIn("limited");
         byte[] login = ("limited:" + DeskFixture.SECRET).getBytes(UTF_8);
@@ -108,7 +108,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void bulk_decision_is_rejected_with_a_clear_page() {
+    void bulk_decision_during_recovery_mode_shows_clear_error_page() {
         long refund = desk.store.inReview(desk.store.payment()).jobId();
         setState("cause = 'operator'");
 
@@ -132,7 +132,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void cancelling_is_rejected_with_clear_error_page() {
+    void cancelling_during_recovery_mode_shows_clear_error_page() {
         long batch = new SampleBatch(desk.store)
                 .line("ticket-1", desk.store.payment(), "#1001", "jane@example.com")
                 .start();
@@ -147,7 +147,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void refunds_in_review_after_data_loss_allow_bulk_send() {
+    void refunds_in_review_after_data_loss_can_be_sent_in_bulk() {
         long refund = desk.store.accepted();
         setState("cause = 'commit_missing'");
 

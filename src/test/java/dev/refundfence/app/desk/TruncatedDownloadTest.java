@@ -37,7 +37,7 @@ class TruncatedDownloadTest {
 
     @ParameterizedTest
     @CsvSource({"true,bug,500", "true,database,503", "false,bug,500", "false,database,503"})
-    void early_failure_returns_error_and_late_failure_disconnects(boolean atDesk, String fault, int status)
+    void failed_download_returns_error_or_disconnects_if_already_streaming(boolean atDesk, String fault, int status)
             throws Exception {
         mappings.registerMapping(
                 mapping,

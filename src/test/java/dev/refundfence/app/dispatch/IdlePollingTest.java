@@ -14,7 +14,7 @@ class IdlePollingTest {
     private final IdlePolling polling = new IdlePolling(INTERVAL, commits::get, nanos::get);
 
     @Test
-    void polls_once_after_a_commit() {
+    void idle_dispatcher_polls_once_after_database_commit() {
         assertThat(polling.tryToPoll()).as("the first poll").isTrue();
         assertThat(polling.tryToPoll()).isFalse();
 
@@ -25,7 +25,7 @@ class IdlePollingTest {
     }
 
     @Test
-    void polls_once_per_interval_while_idle() {
+    void idle_dispatcher_polls_once_per_interval() {
         polling.tryToPoll();
         nanos.addAndGet(INTERVAL.toNanos() - 1);
         assertThat(polling.tryToPoll()).isFalse();

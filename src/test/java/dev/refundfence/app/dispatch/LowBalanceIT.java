@@ -39,7 +39,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void adyen_refunds_wait_on_low_balance_until_released() throws InterruptedException {
+    void adyen_refunds_wait_after_insufficient_funds_until_operator_releases_them() throws InterruptedException {
         List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
                 .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();
@@ -84,7 +84,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void refund_queued_by_mollie_needs_no_action() {
+    void refund_queued_by_mollie_for_low_balance_needs_no_operator() {
         DeclineFixture scene = unfunded("mollie", "queued", 5_000);
         SHOP.awaitAttempt(scene.name(), "reconcile pending");
         scene.age("5 DAY");
@@ -101,7 +101,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void release_resends_declined_stripe_refunds_but_not_queued_ones() {
+    void operator_retry_resends_declined_stripe_refunds_but_not_queued_ones() {
         DeclineFixture rejected = unfunded("stripe", "rejected", 1_000);
         DeclineFixture failed = acceptedByStripe("failed");
         DeclineFixture queued = acceptedByStripe("pending");
@@ -127,7 +127,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void release_resends_refunds_declined_by_paypal() {
+    void operator_retry_resends_refunds_declined_by_paypal() {
         DeclineFixture scene = unfunded("paypal", "at-paypal", 3_000);
         assertThat(scene.awaitDecision()).isEqualTo(WAITS);
 

@@ -121,7 +121,7 @@ class RateLimitIT {
     }
 
     @Test
-    void released_backlog_respects_rate_limit() {
+    void draining_refund_backlog_respects_rate_limit() {
         backlog("many", BACKLOG);
         shop.awaitIdle();
 

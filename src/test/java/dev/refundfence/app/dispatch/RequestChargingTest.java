@@ -40,7 +40,7 @@ class RequestChargingTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
-    void provider_request_consumes_shared_rate_limit_permit(boolean makesRequest, int admitted) {
+    void each_provider_request_counts_against_shared_rate_limit(boolean makesRequest, int admitted) {
         SharedTables.SQL
                 .sql("INSERT INTO provider_controls (provider, requests_per_second, changed_by, changed_at)"
                         + " VALUES ('ledger', 0.01, 'test', UTC_TIMESTAMP(6))")
@@ -56,7 +56,7 @@ class RequestChargingTest {
 
     @ParameterizedTest
     @CsvSource({"stripe, true", "stripe, false", "mollie, true"})
-    void rate_limit_response_is_shared_with_all_instances(String type, boolean rejected) throws IOException {
+    void all_instances_learn_of_429_from_provider(String type, boolean rejected) throws IOException {
         try (FakeProvider fake = FakeProvider.start(type)) {
             // Named ledger, which is the scene's provider.
             Map<String, String> settings = new HashMap<>(Map.of(

@@ -28,7 +28,7 @@ class StallIT {
     private StallMonitor monitor;
 
     @Test
-    void pages_and_metric_report_stall_until_refunds_resume() {
+    void desk_and_metrics_report_stalled_processing_until_refunds_resume() {
         DeskBrowser.assumeInstalled();
         try (DeskScene scene = new DeskScene(CALLER);
                 DeskBrowser ann = scene.ann()) {

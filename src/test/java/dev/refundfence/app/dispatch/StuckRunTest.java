@@ -63,7 +63,7 @@ class StuckRunTest {
     }
 
     @Test
-    void stuck_run_is_woken_and_then_replaced() throws InterruptedException {
+    void stuck_workflow_is_signalled_and_then_replaced() throws InterruptedException {
         scene.claimed(job);
         String stuck = startAndKeepTaskOpen();
 
@@ -75,7 +75,7 @@ class StuckRunTest {
     }
 
     @Test
-    void run_on_a_wrong_task_queue_is_replaced() throws InterruptedException {
+    void workflow_on_wrong_task_queue_is_replaced() throws InterruptedException {
         start(WorkflowIds.forRefund(key), "refund");
 
         dispatchAfter(ADMISSION_RAN_OUT);
@@ -84,7 +84,7 @@ class StuckRunTest {
     }
 
     @Test
-    void pending_cancel_is_applied_before_the_replacement() throws InterruptedException {
+    void cancel_request_is_applied_before_stuck_workflow_is_replaced() throws InterruptedException {
         startAndKeepTaskOpen();
         newestRun().cancel();
         scene.change(job, ADMISSION_RAN_OUT);
@@ -100,7 +100,7 @@ class StuckRunTest {
 
     /** A claimed refund cannot be cancelled until its claim has ended. */
     @Test
-    void new_run_inherits_a_pending_cancel() throws InterruptedException {
+    void replacement_workflow_inherits_pending_cancel_request() throws InterruptedException {
         scene.claimed(job);
         String stuck = startAndKeepTaskOpen();
         newestRun().cancel();
@@ -118,7 +118,7 @@ class StuckRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void run_that_claims_refund_during_check_is_kept(boolean isAdmittedAgain) throws InterruptedException {
+    void slow_workflow_is_not_replaced_if_it_just_claimed_refund(boolean isAdmittedAgain) throws InterruptedException {
         scene.claimed(job);
         String slow = startAndKeepTaskOpen();
         scene.change(job, LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
@@ -136,7 +136,7 @@ class StuckRunTest {
     }
 
     @Test
-    void run_that_waits_for_a_worker_is_kept() throws InterruptedException {
+    void workflow_waiting_for_worker_is_not_replaced() throws InterruptedException {
         scene.claimed(job);
         String waiting = start();
 
@@ -146,7 +146,7 @@ class StuckRunTest {
     }
 
     @Test
-    void run_just_picked_up_by_worker_is_kept() throws InterruptedException {
+    void workflow_just_picked_up_by_worker_is_not_replaced() throws InterruptedException {
         String delayed = startAndKeepTaskOpen();
         scene.change(job, ADMISSION_RAN_OUT);
 
@@ -157,7 +157,7 @@ class StuckRunTest {
 
     /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
     @Test
-    void run_whose_key_differs_in_case_is_replaced() throws InterruptedException {
+    void workflow_whose_id_differs_only_in_letter_case_is_terminated() throws InterruptedException {
         scene.claimed(job);
         String twin = WorkflowIds.forRefund(key).toUpperCase(Locale.ROOT);
         start(twin, TaskQueues.REFUNDS);
@@ -172,7 +172,7 @@ class StuckRunTest {
 
     @ParameterizedTest
     @ValueSource(strings = {LEASE_IS_OVER, ADMISSION_RAN_OUT})
-    void lost_run_is_restarted(String change) throws InterruptedException {
+    void lost_workflow_is_restarted(String change) throws InterruptedException {
         scene.claimed(job);
         String lost = start();
         newestRun().terminate("a mistake");

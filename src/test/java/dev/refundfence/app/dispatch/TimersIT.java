@@ -29,7 +29,7 @@ class TimersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"BAD_GATEWAY", "TOO_MANY_REQUESTS"})
-    void timer_triggers_next_call_without_signal(Fault fault) {
+    void workflow_timer_triggers_next_provider_call_without_signal(Fault fault) {
         // The dispatcher rightly signals a run that a busy machine has delayed, so the test then tries another refund.
         Waits.await()
                 .untilAsserted(() -> assertThat(historyOfRefundWith(fault))

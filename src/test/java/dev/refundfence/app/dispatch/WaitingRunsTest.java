@@ -44,7 +44,7 @@ class WaitingRunsTest {
     }
 
     @Test
-    void replaces_terminated_run_only_for_open_refund() {
+    void terminated_workflow_is_replaced_only_if_refund_is_unfinished() {
         long open = jobs.getFirst();
         long cancelled = jobs.getLast();
         new Withdrawals(scene.transactions).cancel(scene.key(cancelled));
@@ -58,7 +58,7 @@ class WaitingRunsTest {
     }
 
     @Test
-    void wakes_idle_workflows_after_hold_ends() {
+    void waiting_workflows_are_woken_when_refund_is_no_longer_held() {
         jobs.forEach(job -> scene.change(job, "updated_at = updated_at + INTERVAL 1 DAY, next_run_at = '2020-01-01'"));
         jobs.forEach(this::startRunThatShowsAHold);
         awaitListed("Running");

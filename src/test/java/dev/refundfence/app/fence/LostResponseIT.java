@@ -79,7 +79,7 @@ class LostResponseIT {
     /** The ledger's webhook is only a hint, so the dispatcher has it checked by a lookup, which can overtake the workflow's own. */
     @Test
     @Tag("slow")
-    void confirmed_webhook_avoids_second_lookup() throws Exception {
+    void workflow_skips_lookup_if_webhook_already_triggered_one() throws Exception {
         shop.capture("pay-overtaken", 1500, "TWD");
         shop.ledger().inject("overtaken-1", "webhook_held", "cut_response times=1");
 
@@ -152,7 +152,7 @@ class LostResponseIT {
     }
 
     @Test
-    void ledger_webhook_is_stored_as_evidence() throws Exception {
+    void provider_webhook_is_stored_as_observation() throws Exception {
         shop.capture("pay-told", 700, "TWD");
         shop.ledger().inject("told-1", "cut_response times=1");
 

@@ -42,7 +42,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void payment_read_prevents_resend_of_hidden_refund() {
+    void refund_missing_from_lookup_is_not_resent_if_payment_shows_refund() {
         String key = "hidden";
         asked(key, "webhook_never", "answer_500 times=1", "hide");
         shop.await("the stop", key, () -> shop.rejectedCalls(key).contains("send refunds_unexplained"));
@@ -122,7 +122,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void delayed_first_send_does_not_duplicate_resend() {
+    void delayed_first_send_and_its_resend_pay_only_once() {
         asked("slow", "delay_before ms=60000 times=1");
         shop.awaitAttempt("slow", "send succeeded");
 
@@ -196,7 +196,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void review_ends_automatically_when_provider_confirms_requested_amount() {
+    void refund_leaves_review_automatically_when_provider_confirms_requested_amount() {
         asked("reopened", "webhook_held", "wrong_amount by_minor=1", "wrong_amount on=lookup by_minor=1");
         shop.awaitState("reopened", "manual_review");
 

@@ -53,7 +53,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void unsigned_body_is_not_stored() {
+    void unsigned_upload_is_not_stored() {
         Response changed = IntakeClient.send(upload(file).POST(BodyPublishers.ofString(file.replace(",5,", ",500,"))));
         Response added = IntakeClient.send(upload("").POST(BodyPublishers.ofString(file)));
 
@@ -82,7 +82,7 @@ class BatchUploadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"repeats\"", "\"may_be_paid\",\"\"", "null"})
-    void unknown_warning_error_lists_valid_warnings(String kinds) {
+    void rejects_unknown_warning_name_and_lists_valid_names(String kinds) {
         String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
 
         Response response = shop.post(path + "/start", null, "{\"digest\":\"x\",\"confirm\":[" + kinds + "]}");

@@ -43,7 +43,7 @@ class ErrorMessagesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
-    void excessive_amount_error_shows_refundable_balance(String provider) throws InterruptedException {
+    void error_shows_refundable_balance_when_refund_is_too_large(String provider) throws InterruptedException {
         Purchase order = Purchase.at(provider, 6_200);
 
         Response rejected = order.request("too-much", 6_201);
@@ -62,7 +62,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void workflow_result_shows_refundable_balance() throws TimeoutException {
+    void workflow_result_shows_refundable_balance_when_refund_is_too_large() throws TimeoutException {
         Purchase order = Purchase.at("stripe", 6_200);
 
         Map<String, Object> result = runWorkflow(order, 6_201);
@@ -94,7 +94,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void reused_key_error_describes_existing_refund() {
+    void error_for_reused_operation_key_describes_existing_refund() {
         Purchase order = Purchase.at("stripe");
         order.ask("return", 1_500);
         SHOP.awaitState(order.key("return"), "succeeded");
@@ -108,7 +108,8 @@ class ErrorMessagesIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, BGN, 440001", "adyen, HRK, 440002", "paypal, ANG, 440003", "mollie, BGN, 440004"})
-    void retired_currency_is_refunded(String provider, String currency, long number) throws InterruptedException {
+    void payment_in_discontinued_currency_can_be_refunded(String provider, String currency, long number)
+            throws InterruptedException {
         var order = new Purchase(provider, Purchase.fake(provider).paymentId(number));
         order.fake().capture(order.id(), 10_000, currency);
 
@@ -132,7 +133,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void provider_payment_id_resolves_only_for_its_owner() {
+    void only_owning_caller_can_refund_by_provider_payment_id() {
         Purchase order = Purchase.unregisteredAt("stripe");
         register("order-own-id", "stripe", order.id(), "EUR");
         var other = new IntakeClient(STACK.applicationUrl(), "cases", SharedStack.SECRET + "cases");
@@ -159,7 +160,7 @@ class ErrorMessagesIT {
             stripe | pi_1                | RUR | RUR is not a payment currency, or was withdrawn
             stripe | pi_1                | EUT | ISO 4217
             """)
-    void registration_error_explains_how_to_fix_it(String provider, String id, String currency, String fix) {
+    void payment_registration_error_explains_how_to_fix_it(String provider, String id, String currency, String fix) {
         Response rejected = register("order-mistake", provider, id, currency);
 
         assertThat(rejected.status()).as("%s", rejected.body()).isIn(400, 422);
@@ -169,7 +170,7 @@ class ErrorMessagesIT {
     // Every server has the namespace temporal-system, and Refund Fence does not run there.
     @ParameterizedTest
     @ValueSource(strings = {"misspelled", "temporal-system"})
-    void error_identifies_wrong_namespace(String namespace) {
+    void error_identifies_wrong_temporal_namespace(String namespace) {
         assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
         WorkflowClient temporal = WorkflowClient.newInstance(
                 SHOP.temporal.getWorkflowServiceStubs(),
@@ -184,7 +185,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void right_namespace_passes_the_check() {
+    void correct_temporal_namespace_causes_no_error() {
         assertThat(new TemporalRefundClient(SHOP.temporal, URI.create(API.url()), API.caller(), API.secret())
                         .checkNamespace())
                 .isEmpty();

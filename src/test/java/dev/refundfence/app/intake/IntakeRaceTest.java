@@ -103,7 +103,7 @@ class IntakeRaceTest {
     @Test
     @Tag("long")
     @Tag("files")
-    void race_results_hold_over_many_rounds() {
+    void concurrent_requests_stay_consistent_over_many_rounds() {
         for (int round = ROUNDS; round < Integer.getInteger("intake.rounds", 100); round++) {
             twoThatDoNotFit(round);
             equalParts(round);

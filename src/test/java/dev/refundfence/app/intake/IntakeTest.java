@@ -72,7 +72,7 @@ class IntakeTest {
     }
 
     @Test
-    void create_response_matches_get_except_queue_position() {
+    void post_and_get_return_same_refund_except_queue_position() {
         shop.pay(pay, 100);
         Response created = shop.refund(name, pay, 60);
 
@@ -96,7 +96,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void retry_does_not_change_bulk_flag(boolean bulk) {
+    void repeating_request_cannot_change_refunds_bulk_flag(boolean bulk) {
         shop.pay(pay, 100);
         String body = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"bulk\":%s}";
 
@@ -180,7 +180,7 @@ class IntakeTest {
     }
 
     @Test
-    void rejects_dispute_with_null_lost_amount() {
+    void rejects_dispute_whose_lost_amount_is_null() {
         shop.pay(pay, 100);
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp-1\",\"lost_minor\":null}";
 
@@ -441,7 +441,7 @@ class IntakeTest {
     }
 
     @Test
-    void refund_stored_before_a_database_failure_is_not_reported_as_missing() {
+    void database_outage_on_retry_returns_503_with_unknown_outcome() {
         shop.pay(pay, 100);
 
         Response first = fixture.losingDatabase(() -> shop.refund(name, pay, 60));
@@ -453,7 +453,7 @@ class IntakeTest {
     }
 
     @Test
-    void replayed_get_is_rejected_without_storing_nonce() {
+    void replayed_get_request_is_rejected_without_storing_nonce() {
         HttpRequest.Builder request = shop.signed("GET", "/v1/refunds/" + name, null, "");
 
         assertThat(IntakeClient.send(request).brief()).isEqualTo("404 not_found");
@@ -511,7 +511,7 @@ class IntakeTest {
     }
 
     @Test
-    void request_checks_run_in_documented_order() {
+    void request_is_validated_in_documented_order() {
         IntakeClient stranger = new IntakeClient(shop.url(), "stranger", shop.secret());
         String large = "x".repeat(70_000);
 

@@ -133,7 +133,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe", "paypal", "mollie"})
-    void key_from_previous_system_is_not_paid_again(String provider) {
+    void operation_key_refunded_by_previous_system_is_not_paid_again(String provider) {
         Order order = Order.captured(provider, 10_000);
         String refundId = order.refundedDaysAgo(3, 3_000);
         assertThat(order.register(10_000, earlier(3_000, refundId, order.key("old")))
@@ -151,7 +151,8 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void small_or_declared_earlier_refund_causes_no_review(boolean isDeclared, long minor) throws InterruptedException {
+    void small_earlier_refund_does_not_send_new_refund_to_review(boolean isDeclared, long minor)
+            throws InterruptedException {
         Order ticket = Order.captured("stripe", 12_000);
         ticket.refundedDaysAgo(200, 1_500);
         Response registered = isDeclared ? ticket.register(12_000, "{\"amount_minor\":1500}") : ticket.register(12_000);
@@ -162,7 +163,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void inline_payment_registration_includes_refund_history() {
+    void refund_request_can_register_payment_with_its_earlier_refunds() {
         Order order = Order.captured("adyen", 10_000);
         String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
 
@@ -172,7 +173,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void late_refund_by_previous_system_blocks_duplicate(String provider) throws InterruptedException {
+    void late_refund_by_previous_system_stops_our_duplicate_refund(String provider) throws InterruptedException {
         Order order = Order.captured(provider, 10_000);
         order.register(10_000);
         String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
@@ -189,7 +190,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void refund_paid_by_both_systems_opens_case() throws InterruptedException {
+    void refund_paid_by_old_and_new_system_is_flagged_as_duplicate() throws InterruptedException {
         Order order = Order.captured("adyen", 10_000);
         order.register(10_000);
         String refundId = order.refundedDaysAgo(0, 3_000);
@@ -254,7 +255,7 @@ class RefundHistoryIT {
     // Corrections
 
     @Test
-    void currency_and_id_are_correctable_until_first_send() throws InterruptedException {
+    void payment_currency_and_id_can_be_corrected_until_refund_is_sent() throws InterruptedException {
         Order order = Order.captured("stripe", 10_000);
         Order other = Order.captured("stripe", 10_000);
         CLIENT.put("/v1/payments/" + order.name(), other.body(100).replace("EUR", "USD"));
@@ -312,7 +313,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void shortening_refund_history_does_not_increase_balance() {
+    void removing_imported_refunds_does_not_increase_refundable_balance() {
         Order order = Order.captured("adyen", 10_000);
         order.register(10_000, "{\"amount_minor\":3000}", "{\"amount_minor\":2000}");
 

@@ -103,7 +103,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void migrated_shop_refunds_once_and_matches_stripe() throws IOException {
+    void migrated_shop_refunds_once_and_its_records_match_stripe() throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();
 
@@ -165,7 +165,7 @@ class ReplaceStripeCallIT {
         "confirm_succeeded, false, 1, succeeded",
         "confirm_succeeded, true,  1, succeeded"
     })
-    void shop_records_match_stripe_after_duplicate_review(
+    void shop_records_match_stripe_after_review_of_possible_duplicate(
             String resolution, boolean isShopsWebhookLate, int payouts, String state) throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();

@@ -46,7 +46,7 @@ class ShopMigrationIT {
     }
 
     @Test
-    void guides_example_import_prevents_duplicate_refund() throws Exception {
+    void import_example_from_guide_prevents_duplicate_refund() throws Exception {
         FakeProvider adyen = Purchase.fake("adyen");
         Instant longAgo = Instant.now().minus(Duration.ofDays(200));
         adyen.capture("V4HZ4RBFJGXXGN82", 10_000, "EUR");

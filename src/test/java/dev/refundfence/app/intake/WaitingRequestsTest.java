@@ -64,7 +64,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void timeout_returns_accepted_and_malformed_prefer_is_ignored() {
+    void unfinished_refund_is_returned_when_wait_expires_or_is_malformed() {
         shop.pay(key, 100);
 
         assertThat(summary(request("wait=1"))).isEqualTo("201 ready  wait=1");
@@ -72,7 +72,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void held_refund_responds_without_waiting_for_provider() {
+    void request_for_held_refund_returns_without_waiting_for_provider() {
         shop.pay(key, 100);
         shop.post("/v1/payments/" + key + "/dispute", null, "{\"disputed\":true}");
 
@@ -80,7 +80,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void waiters_share_one_poll_and_stop_on_database_failure() {
+    void waiting_requests_share_one_database_poll_and_return_if_it_fails() {
         try (WaitingRequests waiting = withoutDatabase(2)) {
             waiting.poll();
             assertThat(connections).as("while nobody waits").hasValue(0);
@@ -96,7 +96,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void request_limit_and_shutdown_both_end_waiting() {
+    void requests_stop_waiting_at_concurrency_limit_or_shutdown() {
         WaitingRequests waiting = withoutDatabase(1);
         var only = inBackground(() -> waiting.await(refund, LONG));
         Waits.await().until(() -> waiting.count() == 1);

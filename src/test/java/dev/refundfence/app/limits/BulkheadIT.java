@@ -106,7 +106,7 @@ class BulkheadIT {
     }
 
     @Test
-    void statement_request_flood_does_not_exhaust_connection_pool() throws SQLException {
+    void flood_of_reconciliation_requests_does_not_exhaust_connection_pool() throws SQLException {
         String password = RawRequest.password(SharedStack.VIEWER);
         String session = RawRequest.session(URL, SharedStack.VIEWER);
         String colleague = RawRequest.session(URL, STACK.operators().first());

@@ -90,7 +90,7 @@ class RequestLimitsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"POST /desk/reconciliation/file", "POST /desk/batches/upload"})
-    void viewer_upload_is_rejected_before_reading_body(String call) {
+    void desk_upload_by_viewer_is_rejected_before_reading_body(String call) {
         String session = RawRequest.session(URL, SharedStack.VIEWER);
 
         assertThat(begin(call, session, "Content-Type: multipart/form-data; boundary=b", UNFINISHED)
@@ -110,7 +110,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void viewer_api_upload_is_rejected_before_reading_body() {
+    void api_upload_by_viewer_is_rejected_before_reading_body() {
         String viewer = RawRequest.password(SharedStack.VIEWER);
 
         assertThat(begin("POST /operator/v1/settlements/ledger", viewer, "Content-Type: text/csv", UNFINISHED)
@@ -119,7 +119,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void operators_eleventh_concurrent_write_is_rejected() {
+    void operator_is_limited_to_ten_concurrent_write_requests() {
         String session = RawRequest.session(URL, ANN);
         String password = RawRequest.password(ANN);
         List<RawRequest> api = eleven(() -> begin(REDRIVE, password, JSON, UNFINISHED));
@@ -141,7 +141,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void ended_session_does_not_consume_operators_request_limit() {
+    void requests_from_ended_session_do_not_count_toward_operators_limit() {
         String ended = RawRequest.session(URL, ANN);
         RawRequest.submit(URL, "/desk/logout", ended, "");
         String current = RawRequest.session(URL, ANN);

@@ -69,7 +69,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void concurrent_scrape_sees_gauge_once_during_refresh() {
+    void scrape_during_refresh_sees_each_gauge_exactly_once() {
         scene.accepted();
         gauges.refresh();
         Gauge ready =
@@ -84,7 +84,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void age_is_zero_when_nothing_is_open() {
+    void oldest_refund_age_is_zero_when_all_refunds_are_finished() {
         failed();
 
         gauges.refresh();
@@ -93,7 +93,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void counts_reviews_by_reason_shown_in_desk() {
+    void counts_refunds_in_review_by_reason() {
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.OUTCOME_UNKNOWN);
         inReview(ReviewReason.AMOUNT_MISMATCH);
@@ -122,7 +122,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void reports_lowered_rate_as_fraction_of_limit() {
+    void gauge_shows_how_much_requests_to_provider_are_throttled() {
         scene.sql
                 .sql("INSERT INTO provider_controls (provider, changed_by, changed_at, slowed_until)"
                         + " VALUES ('ledger', 'test', '1970-01-01', UTC_TIMESTAMP(6) + INTERVAL 3 MINUTE)")
@@ -147,7 +147,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void reports_unmatched_events_undeliverable_events_and_pauses() {
+    void gauges_report_unmatched_webhooks_undeliverable_events_and_pauses() {
         scene.accepted();
         new EvidenceInbox(scene.transactions)
                 .store(
@@ -172,7 +172,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void only_database_gauges_disappear_during_an_outage() {
+    void only_gauges_read_from_database_disappear_during_its_outage() {
         scene.accepted();
         gauges.refresh();
         assertThat(value("refund.database.up")).isEqualTo(1);

@@ -115,13 +115,13 @@ class MetricNamesTest {
     }
 
     @Test
-    void this_test_covers_every_metric_event() {
+    void every_metric_event_is_exercised_by_this_test() {
         assertThat(EVERYTHING.stream().<Class<?>>map(MetricEvent::getClass))
                 .containsExactlyInAnyOrder(MetricEvent.class.getPermittedSubclasses());
     }
 
     @Test
-    void metrics_page_lists_exactly_the_existing_metrics() {
+    void metrics_documentation_lists_exactly_the_existing_metrics() {
         Set<String> there = REGISTRY.getMeters().stream()
                 .map(Meter::getId)
                 .map(Meter.Id::getName)

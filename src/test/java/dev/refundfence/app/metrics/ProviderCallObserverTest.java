@@ -89,7 +89,7 @@ class ProviderCallObserverTest {
     }
 
     @Test
-    void method_without_provider_request_is_not_timed() {
+    void gateway_method_that_makes_no_request_is_not_timed() {
         assertThat(gateway.account()).isEqualTo("default");
         assertThat(gateway.render(null, PaymentRead.NOT_READ)).isEqualTo("request");
 

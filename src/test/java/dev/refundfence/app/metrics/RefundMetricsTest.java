@@ -57,7 +57,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void superseded_workers_actions_are_counted_as_blocked() {
+    void counts_actions_of_stale_worker_as_blocked_by_fence() {
         Fence lost = scene.sending();
         scene.takenOver(lost);
 
@@ -75,7 +75,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void current_worker_is_not_counted_as_blocked() {
+    void current_worker_is_not_counted_as_blocked_by_fence() {
         Fence fence = scene.sending();
 
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -86,7 +86,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void reschedule_that_completes_refund_is_not_counted_as_blocked() {
+    void write_changed_from_retry_to_success_is_not_counted_as_blocked() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
@@ -111,7 +111,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void counts_observations_by_kind_and_match_status() {
+    void counts_provider_responses_and_webhooks_as_matched_or_unmatched() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -146,7 +146,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void refund_rejected_at_intake_records_no_duration() {
+    void rejected_refund_request_records_no_duration() {
         scene.payment("pay-1");
 
         scene.ask("r-1", "pay-1", 2001);
@@ -157,7 +157,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void counts_dispatch_that_expires_before_worker_claims_it() {
+    void counts_dispatched_refunds_that_no_worker_claimed_in_time() {
         long job = scene.accepted();
         assertThat(scene.admissions.admitDueWork()).hasSize(1);
         assertThat(scene.count("refund.admissions.expired")).isZero();

@@ -58,7 +58,7 @@ class RunbookTest {
     }
 
     @Test
-    void runbook_lists_every_stall_cause() {
+    void runbook_lists_every_cause_of_stalled_processing() {
         assertThat(found(
                         FIRST_CELL,
                         PAGE.substring(PAGE.indexOf("### RefundsStalled"), PAGE.indexOf("### RefundsTooOld"))))
@@ -67,7 +67,7 @@ class RunbookTest {
     }
 
     @Test
-    void alerts_cover_all_cases_and_use_existing_reasons() {
+    void alert_rules_cover_every_payment_problem_and_use_valid_reasons() {
         List<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS)).stream()
                 .flatMap(either -> Stream.of(either.split("\\|")))
                 .toList();
@@ -83,7 +83,7 @@ class RunbookTest {
     }
 
     @Test
-    void workflow_queries_use_existing_search_attributes() {
+    void documented_temporal_queries_use_existing_search_attributes() {
         List<String> queries =
                 QUERY.matcher(PAGE).results().map(match -> match.group()).toList();
 

@@ -45,7 +45,7 @@ class OperatorControlsIT {
     }
 
     @Test
-    void paused_refund_is_sent_after_the_resume() {
+    void refund_is_sent_after_paused_provider_is_resumed() {
         shop.capture("pay-held", 900, "TWD");
         shop.capture("pay-held-2", 900, "TWD");
         assertThat(refunds("pause", "ledger", "--reason", "it moves house"))
@@ -66,7 +66,7 @@ class OperatorControlsIT {
     }
 
     @Test
-    void command_changes_the_rate_limit() {
+    void operator_command_changes_providers_rate_limit() {
         try {
             assertThat(refunds("rate-limit", "ledger", 2, "--reason", "their new limit"))
                     .containsPattern("requests_per_second +2")

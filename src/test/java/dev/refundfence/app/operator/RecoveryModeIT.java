@@ -44,7 +44,7 @@ class RecoveryModeIT {
     }
 
     @Test
-    void health_reports_cause_while_probes_stay_up() {
+    void health_endpoint_reports_recovery_cause_while_probes_stay_up() {
         // No command, so that only the periodic check can tell the instance.
         new OperatorProbe(stack)
                 .owner()

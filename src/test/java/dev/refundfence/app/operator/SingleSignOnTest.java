@@ -78,7 +78,7 @@ class SingleSignOnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "<html>", "[]", "{}"})
-    void malformed_discovery_document_is_not_refetched_immediately(String description) {
+    void malformed_oidc_discovery_document_is_not_refetched_immediately(String description) {
         answers.put(DESCRIPTION, description);
 
         assertThatThrownBy(sso::registration).hasMessageStartingWith(UNAVAILABLE);
@@ -129,7 +129,7 @@ class SingleSignOnTest {
     }
 
     @Test
-    void rejects_unknown_key_while_key_refresh_is_throttled() throws JOSEException {
+    void rejects_token_with_unknown_signing_key_while_refresh_is_throttled() throws JOSEException {
         answers.put("/keys", new JWKSet(newKey().toPublicJWK()).toString());
         String token = signed(newKey(), issuer);
 

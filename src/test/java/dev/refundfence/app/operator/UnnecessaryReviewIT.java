@@ -55,7 +55,7 @@ class UnnecessaryReviewIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void takeover_before_send_leaves_refund_known_as_unsent(String provider) throws InterruptedException {
+    void takeover_before_send_does_not_mark_refund_as_possibly_paid(String provider) throws InterruptedException {
         Purchase undisturbed = Purchase.at(provider);
         refundInDashboard(undisturbed);
         undisturbed.ask("unsent", 3_000);
@@ -182,7 +182,7 @@ class UnnecessaryReviewIT {
     }
 
     @Test
-    void operator_released_refund_is_retried_after_429() {
+    void refund_resent_by_operator_is_retried_automatically_after_429() {
         Purchase purchase = Purchase.at("stripe");
         var rejectionsLeft = new AtomicInteger(Integer.MAX_VALUE);
         STRIPE.beforeRefunding(payment -> {

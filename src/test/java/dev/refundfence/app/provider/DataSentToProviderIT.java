@@ -93,7 +93,7 @@ class DataSentToProviderIT {
     }
 
     @Test
-    void destination_charge_refund_reverses_sellers_transfer() {
+    void refunding_stripe_destination_charge_reverses_transfer_to_seller() {
         SharedStack.STRIPE.captureDestinationCharge("pi_seller", 10_000, "EUR", 500);
         register("stripe", "pi_seller");
 

@@ -73,7 +73,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void unknown_stripe_error_code_needs_two_operators() {
+    void decline_with_unknown_stripe_code_needs_two_operators_to_resolve() {
         DeclineFixture scene = DeclineFixture.at(SHOP, "stripe", "new-code", 8_000);
         SharedStack.STRIPE.rejectNext(scene.id(), "\"code\":\"a_new_code\",\"message\":\"Ask the bank.\"");
         scene.ask();
@@ -95,7 +95,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void wrong_adyen_reference_is_correctable_after_refund_ends() throws InterruptedException {
+    void wrong_adyen_payment_id_can_be_corrected_after_refund_finishes() throws InterruptedException {
         DeclineFixture scene = rejectedByAdyen("capture-reference", "Transaction not found");
         String right = scene.fake().paymentId(7_199);
         scene.fake().capture(right, 8_000, "EUR");
@@ -121,7 +121,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void refund_above_mollie_limit_is_stopped_showing_limit() {
+    void refund_above_mollie_maximum_is_stopped_and_shows_maximum() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");
@@ -165,7 +165,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void manual_voucher_payout_leaves_mollie_amount_refundable() {
+    void paying_out_voucher_part_manually_leaves_rest_refundable_at_mollie() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");

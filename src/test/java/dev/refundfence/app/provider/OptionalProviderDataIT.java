@@ -48,7 +48,7 @@ class OptionalProviderDataIT {
     private Claims claims;
 
     @Test
-    void review_shows_matching_dashboard_refund_of_subscription() throws InterruptedException {
+    void review_shows_matching_dashboard_refund_of_subscription_payment() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 3_000);
@@ -63,7 +63,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void matching_refunded_total_allows_further_subscription_refunds() {
+    void subscription_payment_can_be_refunded_repeatedly_while_paypal_total_matches() {
         String sale = subscription();
 
         for (long minor : List.of(1_000L, 3_000L, 500L)) {
@@ -75,7 +75,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void concurrent_subscription_refunds_account_for_provider_total() {
+    void concurrent_refunds_of_subscription_payment_cause_no_false_discrepancy() {
         String sale = subscription();
 
         List<String> refunds = Stream.of(100L, 200L, 300L, 400L)
@@ -89,7 +89,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void higher_provider_total_opens_case_until_refund_is_reported() throws InterruptedException {
+    void unexplained_refunded_total_at_paypal_is_flagged_until_webhook_arrives() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 2_000);
@@ -108,7 +108,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void takeover_before_send_continues_without_lookup_support() {
+    void unsent_refund_is_paid_after_takeover_even_without_provider_lookup() {
         String sale = claimedByAStalledWorker();
 
         SHOP.updates
@@ -123,7 +123,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void lost_request_is_resent_with_same_key_without_lookup() {
+    void lost_request_is_resent_with_same_key_if_lookup_is_unavailable() {
         String sale = subscription();
         PAYPAL.injectFaults(sale, FakeProvider.Fault.REQUEST_IS_LOST);
 

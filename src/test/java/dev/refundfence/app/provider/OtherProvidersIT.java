@@ -151,7 +151,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void returned_adyen_refund_blocks_replacement_until_confirmed() throws InterruptedException {
+    void new_refund_is_blocked_until_return_of_adyen_refund_is_confirmed() throws InterruptedException {
         Scene scene = Scene.at("adyen", "fixed");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -178,7 +178,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void early_adyen_failure_or_partly_won_dispute_stops_sends() throws InterruptedException {
+    void adyen_failure_before_registration_or_partly_won_dispute_blocks_refunds() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.signedEventJson("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
@@ -193,7 +193,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_success_after_failure_stops_further_sends() throws InterruptedException {
+    void adyen_success_webhook_after_failure_blocks_further_refunds() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         Scene scene = Scene.at("adyen", "after-all");
         scene.tell(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
@@ -226,7 +226,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void paypal_reversal_stays_unexplained_until_dispute_is_lost() throws InterruptedException {
+    void paypal_reversal_stays_unexplained_until_lost_dispute_accounts_for_it() throws InterruptedException {
         Scene scene = Scene.at("paypal", "taken");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -266,7 +266,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_reversal_of_refund_lost_in_restore_blocks_payment() throws InterruptedException {
+    void adyen_reversal_of_unknown_refund_triggers_check_of_payment() throws InterruptedException {
         Scene scene = Scene.at("adyen", "lost-key");
         String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
                 .value();
@@ -385,7 +385,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void second_equal_mollie_refund_waits_one_hour() {
+    void second_mollie_refund_of_same_amount_waits_one_hour() {
         Scene scene = Scene.at("mollie", "equal");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");

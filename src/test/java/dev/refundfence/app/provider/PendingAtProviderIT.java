@@ -59,7 +59,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void batch_accepts_pending_debits_at_expected_amount() {
+    void batch_uses_expected_amount_of_payment_still_being_collected() {
         var file =
                 new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
         for (String amounts : List.of("100.00,all", ",all", "100.00,100.00")) {
@@ -104,7 +104,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void refund_waits_and_is_cancellable_after_failed_adyen_capture() throws InterruptedException {
+    void refund_waits_after_failed_adyen_capture_and_can_be_cancelled() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         FakeAdyen adyen = (FakeAdyen) purchase.fake();
         adyen.rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
@@ -186,7 +186,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void unreadable_response_error_shows_field_but_not_value() {
+    void error_for_unparseable_response_shows_field_name_but_not_value() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake().showAsUncollected(purchase.id(), "Miller");
         purchase.ask(REFUND, 5_000);

@@ -24,7 +24,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void fields_are_shown_to_approver_and_sent_to_stripe() {
+    void provider_specific_fields_are_shown_to_approver_and_sent_to_stripe() {
         String body = """
                 {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,"currency":"EUR",\
                 "provider_fields":{"refund_application_fee":false}}""".formatted(Purchase.CALLER, purchase.key("r"), purchase.id());
@@ -51,7 +51,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void operators_can_resend_when_transfer_is_already_reversed() {
+    void operators_can_resend_refund_when_connect_transfer_is_already_reversed() {
         SharedStack.STRIPE.reverseTransfer(purchase.id());
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":%s}}""";
@@ -87,7 +87,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void reverse_transfer_is_not_dropped_for_a_separate_transfer() {
+    void refund_needs_review_when_stripe_cannot_reverse_connect_transfer() {
         // A separate transfer does not show on its charge.
         Purchase separate = Purchase.at("stripe");
         String body = """

@@ -36,7 +36,7 @@ class SellersIT {
     private final DeskClient desk = DeclineFixture.desk();
 
     @Test
-    void disconnected_sellers_refund_shows_cause_and_resumes_automatically() {
+    void refund_for_disconnected_seller_shows_cause_and_resumes_automatically() {
         STRIPE.captureDirectCharge("acct_gone", "pi_gone", 4_500, "EUR", 0);
         var payment = new NewPayment("gone", "stripe", "pi_gone", TICKET).withSeller("acct_gone");
         assertThat(SHOP.refunds().register(payment)).isEqualTo(new Registration.Registered());
@@ -61,7 +61,7 @@ class SellersIT {
     }
 
     @Test
-    void desk_refund_waits_for_sellers_balance() throws InterruptedException {
+    void operators_refund_waits_until_seller_has_enough_funds() throws InterruptedException {
         STRIPE.captureDirectCharge("acct_broke", "pi_broke", 4_500, "EUR", 0);
         STRIPE.captureDirectCharge("acct_broke", "pi_unregistered", 4_500, "EUR", 0);
         STRIPE.refundInDashboard("pi_unregistered", 100);

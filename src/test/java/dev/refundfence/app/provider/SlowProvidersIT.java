@@ -72,7 +72,7 @@ class SlowProvidersIT {
     }
 
     @Test
-    void refunds_are_sent_on_first_attempt() {
+    void slow_provider_still_receives_refunds_on_first_attempt() {
         fakes.forEach((name, fake) -> {
             fake.capture(fake.paymentId(1), 10_000, "EUR");
             var atProvider = new Payment.ProviderRef(name, fake.settings().get("account"), fake.paymentId(1));

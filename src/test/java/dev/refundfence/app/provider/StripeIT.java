@@ -83,7 +83,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void already_refunded_error_on_resend_finds_original_refund() {
+    void original_refund_is_found_when_resend_gets_already_refunded_error() {
         takes("resent");
         stripe.injectFaults("pi_resent", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_resent", 1);
@@ -100,7 +100,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void amount_too_large_error_on_resend_finds_original_refund() {
+    void original_refund_is_found_when_resend_gets_amount_too_large() {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_most", 1);
@@ -169,7 +169,7 @@ class StripeIT {
     }
 
     @Test
-    void only_newer_failure_event_overrides_success() {
+    void only_newer_failure_webhook_overrides_successful_refund() {
         takes("bounced");
         stripe.setInitialStatus("pi_bounced", "pending");
         asks("bounced");

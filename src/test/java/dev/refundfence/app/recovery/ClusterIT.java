@@ -202,7 +202,7 @@ class ClusterIT {
 
     @Test
     @Order(8)
-    void bootstrap_from_another_member_starts_recovery_mode() {
+    void restarting_database_cluster_from_another_member_starts_recovery_mode() {
         MysqlNode primary = installation.primary();
         MysqlNode other = group.others(primary).getFirst();
         // The member has every commit, so only the group's new id shows that it was not elected.
@@ -219,7 +219,7 @@ class ClusterIT {
 
     @Test
     @Order(9)
-    void startup_warns_about_group_settings() {
+    void startup_warns_about_mysql_group_replication_settings() {
         installation.query(MysqlGroup.GRANT.replace("GRANT", "REVOKE").replace(" TO ", " FROM "));
         assertThat(startupWarnings()).contains("GRANT SELECT ON performance_schema");
         installation.query("SET GLOBAL group_replication_consistency = 'EVENTUAL'");

@@ -52,7 +52,7 @@ class LostRefundIT {
     }
 
     @Test
-    void lost_full_refund_is_found_when_its_request_is_repeated() throws InterruptedException {
+    void refund_lost_in_database_restore_is_not_paid_again() throws InterruptedException {
         DeclineFixture refund = DeclineFixture.at(shop, "stripe", "lost-in-a-restore", 4_500);
         refund.ask();
         shop.awaitState(refund.name(), "succeeded");

@@ -55,7 +55,7 @@ class NoDataLossIT {
     }
 
     @Test
-    void sends_resume_after_a_week_with_everything_off() {
+    void refunds_resume_after_whole_system_was_down_for_a_week() {
         servers.temporal().kill();
         installation.requestAtEachProvider(PARTIAL);
         instance.stop();
@@ -117,7 +117,7 @@ class NoDataLossIT {
     }
 
     @Test
-    void second_database_on_the_same_namespace_does_not_start() {
+    void instance_with_different_database_cannot_share_temporal_namespace() {
         SchemaAccess staging = servers.first.createSchema("staging", installation.router.port());
         staging.migrate(DatabaseStartup::migrate);
         Instance other = installation.stack.addApplication(Map.of(

@@ -88,7 +88,7 @@ class RestoreIT {
     }
 
     @Test
-    void planned_move_takes_one_command() throws Exception {
+    void refunds_resume_with_one_command_after_planned_database_switchover() throws Exception {
         installation.stripe.violate(ContractViolation.IGNORES_KEYS);
         servers.startReplica();
         var load = new Load(installation, List.of(installation.client));
@@ -131,7 +131,7 @@ class RestoreIT {
     }
 
     @Test
-    void unannounced_restore_is_detected_before_the_first_send() throws Throwable {
+    void database_restore_is_detected_before_any_refund_is_sent() throws Throwable {
         prepareBackups();
         Loss loss = workAfter(() -> shell.run(Guide.block("restore", "mysqldump")));
         instance.stop();

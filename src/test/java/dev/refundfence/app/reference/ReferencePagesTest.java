@@ -26,17 +26,17 @@ class ReferencePagesTest {
             "./refunds test -pl src -am -Dtest=ReferencePagesTest -Drefunds.rewrite-docs=true";
 
     @Test
-    void settings_page_matches_code() throws IOException {
+    void settings_documentation_matches_code() throws IOException {
         compare("settings", SettingsPage.text());
     }
 
     @Test
-    void errors_page_matches_code() throws IOException {
+    void error_documentation_matches_code() throws IOException {
         compare("errors", ErrorsPage.text());
     }
 
     @Test
-    void errors_page_lists_every_api_error_code() {
+    void error_documentation_lists_every_api_error_code() {
         assertThat(names(Sources.containing("implements ProblemCode")))
                 .filteredOn(name -> !name.equals("DeskProblem"))
                 .isNotEmpty()
@@ -45,7 +45,7 @@ class ReferencePagesTest {
 
     @Test
     @Tag("slow")
-    void settings_page_lists_every_environment_variable() {
+    void settings_documentation_lists_every_environment_variable() {
         Pattern read = Pattern.compile("(?:getenv|get|getOrDefault|required)\\(\"(REFUNDS_\\w+)\"");
 
         assertThat(Sources.containing("\"REFUNDS_")

@@ -125,7 +125,7 @@ class ChartTest {
     }
 
     @Test
-    void pods_are_restricted_and_only_job_gets_migration_password() throws Exception {
+    void pods_are_restricted_and_only_migration_job_gets_migration_password() throws Exception {
         Map<String, JsonNode> objects = rendered();
 
         assertThat(List.of(objects.get(JOB), objects.get(DEPLOYMENT))).allSatisfy(owner -> {
@@ -144,7 +144,7 @@ class ChartTest {
 
     @ParameterizedTest
     @ValueSource(strings = {DEPLOYMENT, JOB})
-    void pod_values_reach_the_application_and_the_job(String name) throws Exception {
+    void helm_pod_values_apply_to_application_and_migration_job(String name) throws Exception {
         JsonNode values = yaml(Files.readString(Folders.home().resolve(EVERY_VALUE_FILE)));
 
         JsonNode owner = rendered(EVERY_VALUE).get(name);
@@ -181,7 +181,7 @@ class ChartTest {
     }
 
     @Test
-    void application_values_reach_its_objects() throws Exception {
+    void helm_values_appear_in_rendered_kubernetes_objects() throws Exception {
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
 
         JsonNode deployment = objects.get(DEPLOYMENT);
@@ -202,7 +202,7 @@ class ChartTest {
     }
 
     @Test
-    void job_values_override_application_values() throws Exception {
+    void helm_values_for_migration_job_override_application_values() throws Exception {
         Map<String, JsonNode> objects = rendered(
                 EVERY_VALUE,
                 "--set=migration.nodeSelector.disk=ssd,migration.serviceAccountName=schema-owner",
@@ -216,7 +216,7 @@ class ChartTest {
     }
 
     @Test
-    void first_install_creates_service_account_and_policy_before_job() throws Exception {
+    void first_install_creates_service_account_and_policy_before_migration_job() throws Exception {
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
 
         assertThat(text(objects.get(JOB), POD + "/serviceAccountName")).isEqualTo("refunds-migration");
@@ -233,7 +233,7 @@ class ChartTest {
     }
 
     @Test
-    void ingress_exposes_webhooks_without_desk() throws Exception {
+    void ingress_exposes_webhooks_without_exposing_desk() throws Exception {
         Map<String, JsonNode> objects = rendered(
                 "--set=ingress.enabled=false,podDisruptionBudget.enabled=false",
                 "--set=serviceAccount.create=false,serviceAccount.name=existing");
@@ -250,7 +250,7 @@ class ChartTest {
     }
 
     @Test
-    void service_monitor_uses_management_port_and_alert_job_name() throws Exception {
+    void service_monitor_scrapes_management_port_with_job_name_alerts_expect() throws Exception {
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
 
         JsonNode monitor = objects.get("ServiceMonitor/refunds");

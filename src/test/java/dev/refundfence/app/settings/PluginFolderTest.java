@@ -13,7 +13,7 @@ class PluginFolderTest {
     @ParameterizedTest
     @NullAndEmptySource
     @ValueSource(strings = " ")
-    void an_empty_variable_counts_as_unset(String configured) {
+    void empty_plugin_folder_variable_counts_as_unset(String configured) {
         assertThat(InstalledProviders.pluginFolder(configured, new File("/app/refunds.jar")))
                 .isEqualTo(new File("/app/plugins"));
         assertThat(InstalledProviders.pluginFolder(configured, null)).isNull();

@@ -122,7 +122,7 @@ class RefundsPropertiesTest {
                 "refunds.callers.shop.events.url|ftp://shop/hook",
                 "refunds.callers.shop.events.secret|too short",
             })
-    void invalid_setting_error_identifies_setting(String key, String value) {
+    void error_says_which_setting_is_invalid(String key, String value) {
         String setting = key.substring(key.lastIndexOf('.') + 1);
         assertThat(faults(Map.of(key, value)))
                 .anySatisfy(fault -> assertThat(fault).contains(setting));
@@ -327,7 +327,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void provider_agreement_overrides_only_specified_values() {
+    void configured_provider_contract_overrides_only_specified_defaults() {
         var usual = bind(Map.of()).providers().get("ledger").contract().applyTo(LedgerContract.DEFAULT);
         var agreed = bind(Map.of(
                         "refunds.providers.ledger.contract.key-life", "0s",
@@ -425,7 +425,7 @@ class RefundsPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({"3s, PT30S", "30s, PT98S"})
-    void longer_timeouts_lengthen_lease(String readTimeout, Duration lease) {
+    void longer_provider_timeouts_lengthen_workers_lease(String readTimeout, Duration lease) {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 
         assertThat(faults(slow)).isEmpty();
@@ -436,7 +436,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void password_in_database_host_setting_is_hidden() {
+    void password_mistakenly_put_in_database_host_is_not_printed() {
         assertThat(RefundsProperties.Db.redactedUrl("jdbc:mysql://(host=db,password=hidden)/refunds"))
                 .contains("host=db")
                 .doesNotContain("hidden");

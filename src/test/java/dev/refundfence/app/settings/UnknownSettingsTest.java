@@ -77,7 +77,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void skipping_second_approval_requires_both_limits() {
+    void single_operator_limits_must_be_set_per_payment_and_per_day() {
         set("refunds.operators[0].roles", "reviewer");
         set("REFUNDS_ALONE_PERPAYMENT_EUR", "5000");
         assertThat(errors()).singleElement().asString().contains("must list the same currencies");
@@ -144,7 +144,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void each_key_in_json_variable_is_validated() {
+    void each_setting_in_json_environment_variable_is_validated() {
         set("SPRING_APPLICATION_JSON", "{\"refunds\": {\"sweepEvery\": \"9s\", \"leese\": \"9s\"}}");
         StandardEnvironment environment = environment();
         new SpringApplicationJsonEnvironmentPostProcessor()

@@ -67,7 +67,7 @@ class DailyReconciliationIT {
     }
 
     @Test
-    void matching_line_needs_no_lookup_and_return_is_recorded() throws IOException {
+    void settlement_file_confirms_paid_refund_and_later_reveals_its_return() throws IOException {
         capture("agreed");
         SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
         SHOP.awaitState("agreed", "succeeded");
@@ -87,7 +87,7 @@ class DailyReconciliationIT {
     }
 
     @Test
-    void dashboard_refund_is_recorded_and_then_reconciles() throws IOException {
+    void dashboard_refund_is_recorded_and_then_matches_settlement_file() throws IOException {
         capture("inreport");
         STRIPE.refundInDashboard("pi_inreport", 700);
         Path report = report("inreport", "refund", "-7.00");

@@ -65,12 +65,12 @@ class LargeSettlementIT {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void finds_exactly_the_500_seeded_differences(SampleFormat format) throws Exception {
+    void reconciliation_finds_exactly_the_500_planted_discrepancies(SampleFormat format) throws Exception {
         reconcile(format, format.word(), REFUNDS);
     }
 
     @Test
-    void large_report_is_compared_with_progress_in_bounded_memory() throws Exception {
+    void large_settlement_file_is_reconciled_in_bounded_memory() throws Exception {
         assertThat(reconcile(SampleFormat.STRIPE, "large", 10 * REFUNDS)).contains("storing: ", "comparing: ");
     }
 

@@ -170,7 +170,7 @@ class SettlementFileCheckTest {
             ADYEN  | 1.250              | 1.25
             PAYPAL | Transaction Debit  | Transaction  Debit
             """)
-    void harmless_format_change_yields_same_lines(SampleFormat format, String right, String changed)
+    void harmless_format_change_does_not_affect_parsed_result(SampleFormat format, String right, String changed)
             throws IOException {
         assertThat(FILES.get(format)).contains(right);
         assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
@@ -221,7 +221,7 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void rejects_other_providers_report_but_accepts_generic_format(SampleFormat format) throws IOException {
+    void rejects_file_from_another_provider_but_accepts_generic_format(SampleFormat format) throws IOException {
         SampleFormat other = format == SampleFormat.ADYEN ? SampleFormat.STRIPE : SampleFormat.ADYEN;
 
         assertThatIllegalArgumentException()

@@ -76,7 +76,7 @@ class BackgroundTasksTest {
     }
 
     @Test
-    void hung_task_fails_liveness_except_during_outage() throws Exception {
+    void hung_task_fails_liveness_probe_except_during_outage() throws Exception {
         var step = new HangingStep();
         task.start(Duration.ofMillis(1), () -> {
             step.run();

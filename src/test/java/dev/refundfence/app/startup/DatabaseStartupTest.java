@@ -47,7 +47,7 @@ class DatabaseStartupTest {
         "1665, binlog_format=ROW",
         "1040, max_connections"
     })
-    void error_from_running_server_omits_start_hint_and_password(int error, String fix) {
+    void error_from_running_database_omits_password_and_advice_to_start_it(int error, String fix) {
         String url = "jdbc:mysql://h/refunds?password=hidden";
         var failure = new IllegalStateException(new SQLException("rejected at " + url, "HY000", error));
 
@@ -58,7 +58,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void host_specific_user_gets_its_privileges() throws SQLException {
+    void database_user_restricted_to_one_host_gets_its_privileges() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         // Matches every IPv4 address, but is a different account from the one for '%'.
         String account = access.user() + "@'%.%'";
@@ -78,7 +78,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void old_database_is_rejected_without_changes() {
+    void outdated_database_is_rejected_without_being_modified() {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         var owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         JdbcClient sql = JdbcClient.create(new DriverManagerDataSource(owner.url(), owner.user(), owner.password()));

@@ -29,12 +29,12 @@ class DuplicateThresholdTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @Test
-    void default_threshold_sends_the_refund() {
+    void refund_is_sent_when_earlier_refund_is_below_default_threshold() {
         assertThat(beginSend(Map.of())).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
-    void lower_threshold_stops_the_refund() {
+    void lower_threshold_stops_refund_as_possible_duplicate() {
         assertThat(beginSend(Map.of("refunds.duplicate-threshold-percent", "5")))
                 .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }

@@ -152,7 +152,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void application_user_is_recreated() {
+    void refunds_continue_after_database_user_is_recreated() {
         root.sql("DROP USER " + schema.user()).update();
         root.sql("CREATE USER " + schema.user() + " IDENTIFIED BY '" + schema.password() + "'")
                 .update();
@@ -165,7 +165,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void maintenance_blocks_writes() {
+    void health_check_reports_database_maintenance_that_blocks_writes() {
         root.sql("SET GLOBAL read_only = ON").update();
         awaitHealth("/database", "DOWN", "read-only");
         root.sql("SET GLOBAL read_only = OFF").update();
@@ -179,7 +179,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void server_defaults_change() {
+    void refunds_work_after_mysql_global_settings_change() {
         root.sql(
                         "SET GLOBAL time_zone = '+09:00', GLOBAL wait_timeout = 1, GLOBAL sql_mode = 'ANSI,NO_BACKSLASH_ESCAPES'")
                 .update();

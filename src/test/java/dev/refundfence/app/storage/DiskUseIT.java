@@ -41,7 +41,7 @@ class DiskUseIT {
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
-    void refund_takes_less_than_20_kilobytes() throws SQLException {
+    void each_refund_uses_less_than_20_kilobytes_of_storage() throws SQLException {
         Map<String, Long> before = bytesByTable();
         List<PaymentScene> payments =
                 Stream.generate(DiskUseIT::requested).limit(REFUNDS).toList();

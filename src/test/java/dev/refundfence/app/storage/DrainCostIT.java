@@ -34,7 +34,7 @@ class DrainCostIT {
      * earlier refunds, against 100 on average in the smaller run, and a list that is cut off is read again if another refund lands meanwhile.
      */
     @Test
-    void rows_read_grow_with_the_number_of_refunds() {
+    void database_rows_read_grow_roughly_linearly_with_refund_count() {
         long few = drain(200);
         long many = drain(2_000);
 

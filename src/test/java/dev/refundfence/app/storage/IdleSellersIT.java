@@ -36,7 +36,7 @@ class IdleSellersIT {
     private Path folder;
 
     @Test
-    void statement_count_is_independent_of_seller_count() throws Exception {
+    void sql_query_count_does_not_grow_with_number_of_sellers() throws Exception {
         try (var stripe = new FakeStripe();
                 Stack stack = Stack.startWithoutApplication(
                         Progress.printingTo(System.out),

@@ -103,7 +103,7 @@ class RefundCostIT {
     /** Stripe's read lists the newest 200 refunds, and each is compared with our records. That part is the same for any larger payment. */
     @ParameterizedTest
     @CsvSource({"ledger, 53", "stripe, 59"})
-    void refund_does_not_read_payments_finished_refunds(String provider, int maxStatements) {
+    void new_refund_does_not_load_finished_refunds_of_same_payment(String provider, int maxStatements) {
         Cost afterTwo = costAfter(2, provider);
         Cost afterThousands = costAfter(2_000, provider);
 
@@ -116,7 +116,7 @@ class RefundCostIT {
 
     /** Each of 500 open refunds pays this cost, and other payments' refunds wait for the same database. */
     @Test
-    void statement_count_is_independent_of_open_refunds() {
+    void sql_query_count_does_not_grow_with_unfinished_refunds() {
         Cost besideTwo = costBeside(2);
         Cost besideHundreds = costBeside(500);
 

@@ -43,7 +43,7 @@ class RetentionIT {
     }
 
     @Test
-    void erased_refunds_key_cannot_pay_again() {
+    void reusing_operation_key_of_erased_refund_does_not_pay_again() {
         PaymentScene payment = refunded("erased");
 
         assertThat(erase(payment)).containsPattern("rows erased: [1-9]").endsWith("exit 0");
@@ -52,7 +52,7 @@ class RetentionIT {
     }
 
     @Test
-    void expired_refunds_key_cannot_pay_again() {
+    void reusing_operation_key_after_retention_period_does_not_pay_again() {
         PaymentScene payment = refunded("expired");
 
         OPERATORS.owner().sql("""
@@ -91,7 +91,7 @@ class RetentionIT {
     }
 
     @Test
-    void viewer_cannot_erase() {
+    void viewer_cannot_erase_refund_data() {
         PaymentScene payment = refunded("viewed");
 
         Response answer = OPERATORS.post(

@@ -108,7 +108,7 @@ class CredentialSecurityIT {
         "x, X-Nothing, 401 bearer_key_invalid",
         "'', X-Forwarded-For, 403 https_required"
     })
-    void bearer_key_requires_https_and_matching_caller(String typo, String header, String answer) {
+    void bearer_token_requires_https_and_matching_caller(String typo, String header, String answer) {
         victim.capture("loot-5", 1500, "TWD");
 
         assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
@@ -172,7 +172,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void local_stack_files_are_private_without_admin_credentials() throws IOException {
+    void local_stack_files_are_private_and_hold_no_admin_credentials() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SharedStack.FOLDER)))
                 .isEqualTo("rwx------");
         for (String server : List.of("mysql", "mariadb")) {
@@ -182,7 +182,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void stack_and_embedded_temporal_listen_on_loopback_only() throws IOException {
+    void local_stack_and_embedded_temporal_listen_only_on_loopback() throws IOException {
         Optional<InetAddress> outside = NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())

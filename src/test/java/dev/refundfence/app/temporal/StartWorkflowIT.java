@@ -124,7 +124,7 @@ class StartWorkflowIT {
     }
 
     @Test
-    void payload_codec_fails_the_run_and_frees_the_key() {
+    void encoded_workflow_input_is_rejected_without_using_up_operation_key() {
         SHOP.capture("encoded", 8_400, "EUR");
         WorkflowClient withCodec = WorkflowClient.newInstance(
                 SHOP.temporal.getWorkflowServiceStubs(),
@@ -161,7 +161,7 @@ class StartWorkflowIT {
     }
 
     @Test
-    void reset_retries_a_rejected_request() {
+    void workflow_reset_retries_rejected_refund_request() {
         assumeRealTemporal();
         WorkflowStub rejected = start(request("registered-late"));
         assertThatThrownBy(() -> resultOf(rejected)).cause().hasFieldOrPropertyWithValue("type", "payment_unknown");

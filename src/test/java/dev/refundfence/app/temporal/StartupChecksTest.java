@@ -92,7 +92,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void periodic_check_only_reads_namespace_record() {
+    void periodic_check_of_namespace_owner_writes_nothing_to_temporal() {
         NamespaceGuard guard = guard(store);
         requests.clear();
 
@@ -103,7 +103,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void closed_namespace_record_is_recreated() {
+    void workflow_recording_namespace_owner_is_recreated_after_termination() {
         record().terminate("by mistake");
 
         guard(store).haltIfNamespaceIsTaken();
@@ -117,7 +117,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void second_database_on_same_namespace_does_not_start() {
+    void instance_with_different_database_cannot_share_temporal_namespace() {
         completeRefund("paid", "succeeded");
 
         try (StoreFixture staging = StoreFixture.shared()) {
@@ -134,7 +134,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void only_one_database_can_claim_namespace() {
+    void only_one_database_can_own_a_temporal_namespace() {
         // As if it had looked just before the first database wrote the record.
         nextFailureByRequest.put("DescribeWorkflowExecution", Status.NOT_FOUND);
 
@@ -155,7 +155,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void workflow_result_found_in_database_does_not_start_recovery() throws InterruptedException {
+    void recovery_mode_stays_off_when_database_has_refunds_temporal_completed() throws InterruptedException {
         completeRefund(keyOf(store.closedAsSucceeded().jobId()), "succeeded");
 
         assertThat(new CompletedRefunds(client).findNewest(null)).hasSize(1);
@@ -163,7 +163,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void workflow_result_missing_from_database_starts_recovery_once() throws InterruptedException {
+    void recovery_mode_starts_once_when_completed_refund_is_missing_from_database() throws InterruptedException {
         String key = keyOf(store.accepted());
         completeRefund(key, "succeeded");
 
@@ -179,7 +179,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void reads_only_newest_workflow_results() {
+    void data_loss_check_reads_only_newest_completed_workflows() {
         for (int i = 0; i <= CompletedRefunds.MAX_RESULTS; i++) {
             completeRefund("key-" + i, "succeeded");
         }
@@ -191,7 +191,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void unreadable_results_are_skipped() throws InterruptedException {
+    void unreadable_workflow_results_are_skipped() throws InterruptedException {
         complete(TaskQueues.REFUNDS, "refund/shop/a", "not JSON");
         complete(TaskQueues.REFUNDS, "refund/shop/b", "null");
         complete(TaskQueues.REFUNDS, "refund/shop/c", "{}");
@@ -213,14 +213,14 @@ class StartupChecksTest {
     }
 
     @Test
-    void denied_access_fails_startup() {
+    void startup_fails_when_temporal_denies_access() {
         nextFailureByRequest.put("ListWorkflowExecutions", Status.PERMISSION_DENIED);
 
         assertThatThrownBy(() -> startUp(store)).hasMessageContaining("Allow this client");
     }
 
     @Test
-    void check_is_skipped_if_server_cannot_list_workflows() throws InterruptedException {
+    void data_loss_check_is_skipped_if_temporal_cannot_list_workflows() throws InterruptedException {
         completeRefund("paid", "succeeded");
         nextFailureByRequest.put("ListWorkflowExecutions", Status.UNIMPLEMENTED);
 

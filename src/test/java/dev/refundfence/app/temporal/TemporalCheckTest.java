@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class TemporalCheckTest {
     @Test
-    void embedded_server_passes_without_listing_search_attributes() {
+    void embedded_temporal_passes_check_without_listing_search_attributes() {
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                     .setChannel(server.getChannel())
@@ -49,7 +49,7 @@ class TemporalCheckTest {
     }
 
     @Test
-    void startup_call_has_longer_timeout() {
+    void call_to_temporal_has_longer_timeout_at_startup() {
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             NoNamespace calls = new NoNamespace(new ArrayList<>());
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
@@ -144,7 +144,7 @@ class TemporalCheckTest {
     @ParameterizedTest
     @EnumSource(names = {"PERMISSION_DENIED", "UNIMPLEMENTED"})
     @Tag("service")
-    void operator_service_is_needed_only_to_add_search_attributes(Status.Code rejection) {
+    void temporal_operator_service_is_needed_only_to_add_search_attributes(Status.Code rejection) {
         TemporalServer server = TemporalServer.shared();
         assumeFalse(server.isEmbedded(), "needs a real Temporal server");
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()

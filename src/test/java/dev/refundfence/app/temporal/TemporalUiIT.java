@@ -99,7 +99,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void shows_a_hanging_send() {
+    void temporal_ui_shows_provider_call_that_hangs() {
         var received = new CompletableFuture<Void>();
         var respond = new CompletableFuture<Void>();
         stripe.beforeRefunding(payment -> {
@@ -128,7 +128,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void shows_lost_response_and_rejects_cancel() {
+    void temporal_ui_shows_unknown_outcome_and_that_cancel_came_too_late() {
         stripe.injectFaults(atStripe("RMA-2"), FakeProvider.Fault.RESPONSE_IS_LOST);
         WorkflowExecution first = startRefund("RMA-2");
         awaitWaitingFor("RMA-2", "provider");
@@ -147,7 +147,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void shows_a_review() {
+    void temporal_ui_shows_refund_waiting_for_manual_review() {
         stripe.rejectNext(atStripe("RMA-7"), "\"code\":\"account_invalid\"");
         startRefund("RMA-7");
         awaitWaitingFor("RMA-7", "review_fix_and_resend");
@@ -163,7 +163,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void desk_does_not_link_to_a_run_that_has_not_started() {
+    void desk_does_not_link_to_workflow_that_has_not_started() {
         shop.allowSendsTo("stripe", false);
         registerPayment("RMA-3");
         http().post("/v1/refunds", "RMA-3", IntakeClient.refundBody("order-RMA-3", 3_000, "EUR"));
@@ -198,7 +198,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void terminate_does_not_stop_a_refund() {
+    void terminating_workflow_does_not_stop_refund() {
         shop.allowSendsTo("stripe", false);
         WorkflowExecution first = startRefund("RMA-5");
         awaitWaitingFor("RMA-5", "paused");
@@ -217,7 +217,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void reset_retries_a_rejected_request_from_the_start_form() throws IOException {
+    void workflow_reset_retries_rejected_request_started_in_temporal_ui() throws IOException {
         String input = Guide.block("start-a-workflow", "{\"caller\": \"shop\", \"operationKey\": \"RMA-102");
         ui.startWorkflow(workflowId("RMA-102"), input);
         ui.open(workflowId("RMA-102")).assertShows("Failed", "This request did not create a refund");

@@ -99,7 +99,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void one_adyen_webhook_serves_two_merchant_accounts() throws Exception {
+    void one_adyen_webhook_endpoint_serves_two_merchant_accounts() throws Exception {
         FakeProvider uk = fake("adyenuk");
         String first = "CASE46PAYMENT001";
         String second = "CASE46PAYMENT002";
@@ -165,14 +165,15 @@ class WebhookAcknowledgementIT {
             {"id":"chb_unknown","paymentId":"tr_unknown","amount":{"value":"5.00","currency":"EUR"}}}}
             paypal | TAKENBACK01 | {"event_type":"PAYMENT.CAPTURE.REVERSED","resource":{"id":"TAKENBACK01"}}
             """)
-    void event_for_unregistered_payment_is_listed(String provider, String id, String event) throws Exception {
+    void webhook_for_unregistered_payment_is_listed_as_unmatched(String provider, String id, String event)
+            throws Exception {
         assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
 
         assertThat(orphansPage()).contains(id);
     }
 
     @Test
-    void a_chargeback_is_listed_until_its_payment_is_registered() throws Exception {
+    void chargeback_is_listed_as_unmatched_until_its_payment_is_registered() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         post("adyen", ADYEN.signedWebhook(event(payment, "SECOND_CHARGEBACK", "true", 4_000)));
         assertThat(orphansPage()).contains(payment, "Adyen · refund or dispute for an unregistered payment");
@@ -184,7 +185,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void ignored_unsigned_item_does_not_block_refund_event() throws Exception {
+    void refund_event_is_processed_despite_irrelevant_unsigned_item_in_webhook() throws Exception {
         String payment = register(10_000);
         String refund = event(payment, "REFUND", "true", 2_000);
         String report = """

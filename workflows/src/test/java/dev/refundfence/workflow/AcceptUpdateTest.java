@@ -26,7 +26,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void update_returns_before_refund_finishes() throws IOException {
+    void workflow_update_returns_before_refund_finishes() throws IOException {
         activities.store(Statuses.queued());
 
         assertThat(refund.startWithUpdate(refund.request))
@@ -41,7 +41,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void update_returns_while_send_is_in_progress() {
+    void workflow_update_returns_while_provider_call_is_in_progress() {
         var response = new CompletableFuture<AcceptResult>();
         activities.during("send", () -> response.complete(update(refund.request)));
         refund.start();
@@ -51,7 +51,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void reports_a_rejection_before_the_run_fails() {
+    void caller_receives_rejection_before_workflow_fails() {
         AcceptResult result = refund.startWithUpdate(RefundRequest.of("shop", refund.key, "pay-1", 1250, "euro"));
 
         assertThat(result.status()).isEqualTo("rejected");
@@ -60,7 +60,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void conflicting_update_does_not_affect_refund() {
+    void conflicting_workflow_update_does_not_affect_existing_refund() {
         startQueued();
         activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
 
@@ -71,7 +71,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void invalid_update_does_not_affect_refund() {
+    void invalid_workflow_update_does_not_affect_existing_refund() {
         startQueued();
 
         assertThatThrownBy(() -> update(Map.of("amount", 5))).cause().hasMessageContaining("amount: unknown field");

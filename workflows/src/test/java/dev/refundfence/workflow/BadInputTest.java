@@ -31,7 +31,7 @@ class BadInputTest {
     }
 
     @Test
-    void key_is_reusable_after_undecodable_input() {
+    void operation_key_can_be_reused_after_unreadable_input() {
         refund.start(refund.options(), new byte[] {1, 2, 3});
 
         assertFails("body_invalid", "payload codec");
@@ -42,14 +42,14 @@ class BadInputTest {
     }
 
     @Test
-    void rejects_a_start_without_arguments() {
+    void rejects_workflow_started_without_arguments() {
         refund.start(refund.options());
 
         assertFails("body_invalid", "input: expected one JSON object");
     }
 
     @Test
-    void rejects_a_second_argument() {
+    void rejects_workflow_started_with_two_arguments() {
         refund.start(refund.options(), refund.request, Map.of("seenRefundableMinor", 5000));
 
         assertFails("body_invalid", "but got 2 arguments");
@@ -66,7 +66,7 @@ class BadInputTest {
     }
 
     @Test
-    void rejects_a_missing_key() {
+    void rejects_request_without_operation_key() {
         refund.start(refund.options(), Map.of("caller", "shop"));
 
         assertFails("idempotency_key_invalid", "operationKey is missing");
@@ -96,7 +96,7 @@ class BadInputTest {
     }
 
     @Test
-    void rejects_a_workflow_timeout() {
+    void rejects_workflow_started_with_a_timeout() {
         refund.start(refund.options().setWorkflowRunTimeout(Duration.ofDays(30)), refund.request);
 
         assertFails("workflow_timeout_invalid", "do not set a timeout");

@@ -32,7 +32,7 @@ class CancelTest {
     }
 
     @Test
-    void cancels_before_a_worker_starts() {
+    void refund_can_be_cancelled_before_any_worker_starts() {
         refund.start(refund.options().setTaskQueue(refund.key), refund.request);
         refund.cancel();
 
@@ -57,7 +57,7 @@ class CancelTest {
     }
 
     @Test
-    void cancel_during_the_claim_prevents_the_send() {
+    void refund_is_not_sent_if_cancelled_while_worker_claims_it() {
         activities.during("claim", () -> {
             refund.cancel();
             throw FakeActivities.databaseOutage();
@@ -70,7 +70,7 @@ class CancelTest {
     }
 
     @Test
-    void cancels_if_the_send_did_not_reach_the_provider() {
+    void refund_is_cancelled_if_request_never_reached_provider() {
         activities.during("send", refund::cancel);
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "not sent: connection refused"));
         refund.start();
@@ -91,7 +91,7 @@ class CancelTest {
     }
 
     @Test
-    void cancel_during_complete_activity_is_too_late() {
+    void refund_cannot_be_cancelled_while_its_success_is_being_recorded() {
         activities.during("complete", refund::cancel);
         refund.start();
 
@@ -101,7 +101,7 @@ class CancelTest {
     }
 
     @Test
-    void cancel_after_the_send_is_too_late() throws IOException {
+    void refund_cannot_be_cancelled_after_it_is_sent() throws IOException {
         RefundStatus pending = Statuses.ready(NextAction.RECONCILE, Duration.ofHours(1));
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "pending as re_1"));
         activities.returnOnce("reschedule", new WriteResult(WriteResult.Status.APPLIED, pending, "reconcile", null));
@@ -119,7 +119,7 @@ class CancelTest {
     }
 
     @Test
-    void pending_cancel_prevents_the_send() {
+    void refund_is_not_sent_while_its_cancellation_is_pending() {
         cancelInRecoveryMode();
         // Recovery mode ends after the next cancel attempt, but before the claim that follows it.
         activities.during("claim", () -> {
@@ -133,7 +133,7 @@ class CancelTest {
     }
 
     @Test
-    void pending_cancel_is_too_late_for_paid_refund() {
+    void pending_cancellation_has_no_effect_once_refund_is_paid() {
         cancelInRecoveryMode();
 
         activities.store(Statuses.succeeded(Statuses.AMOUNT));
@@ -144,7 +144,7 @@ class CancelTest {
     }
 
     @Test
-    void pending_cancel_prevents_continue_as_new() {
+    void workflow_does_not_continue_as_new_while_cancellation_is_pending() {
         cancelInRecoveryMode();
         refund.makeHistoryLong();
         // A query returns only after the run has handled all earlier signals.

@@ -37,7 +37,7 @@ class ClientResultsTest {
         "RETURNED, account_closed, 12.50 EUR was returned",
         "PAID_ANOTHER_WAY, dispute_lost, do not request this refund of 12.50 EUR again"
     })
-    void explains_an_unpaid_refund(RefundState state, String code, String message) {
+    void workflow_result_explains_why_refund_was_not_paid(RefundState state, String code, String message) {
         RefundResult result = ClientResults.toResult(KEY, Statuses.closed(state, code), null, null);
 
         assertThat(result.code()).isEqualTo(code);

@@ -32,7 +32,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void claims_sends_and_completes() throws IOException {
+    void workflow_claims_sends_and_completes_refund() throws IOException {
         refund.start();
 
         assertThat(refund.awaitResult())
@@ -60,7 +60,8 @@ class RefundWorkflowTest {
 
     @ParameterizedTest
     @CsvSource({"FAIL, fail, failed", "PAID_ANOTHER_WAY, closeAsPaidAnotherWay, paid_another_way"})
-    void send_result_selects_the_next_activity(Verdict verdict, String activity, String state) throws IOException {
+    void provider_response_determines_which_activity_runs_next(Verdict verdict, String activity, String state)
+            throws IOException {
         activities.returnOnce("send", new CallReport(verdict, "not paid"));
         refund.start();
 
@@ -70,7 +71,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void lost_response_is_looked_up_after_a_timer() throws IOException {
+    void workflow_waits_then_looks_up_refund_after_lost_response() throws IOException {
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "unknown: the connection was cut"));
         refund.start();
 
@@ -100,7 +101,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void completes_if_success_is_reported_after_decline() throws IOException {
+    void refund_completes_if_provider_reports_success_after_declining() throws IOException {
         activities.returnOnce("send", new CallReport(Verdict.FAIL, "declined"));
         activities.returnOnce("fail", WriteResult.verdictChanged(Verdict.COMPLETE));
         refund.start();
@@ -112,7 +113,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void send_with_superseded_claim_writes_nothing() throws IOException {
+    void worker_writes_nothing_after_another_worker_takes_over() throws IOException {
         activities.during("send", () -> activities.store(Statuses.succeeded(Statuses.AMOUNT)));
         activities.returnOnce("send", new CallReport(Verdict.SUPERSEDED, "no change: the claim was superseded"));
         refund.start();
@@ -124,7 +125,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void claims_again_after_claim_is_superseded() {
+    void workflow_claims_refund_again_after_losing_its_claim() {
         activities.during("complete", () -> activities.store(Statuses.closed(RefundState.RETURNED)));
         activities.returnOnce("complete", WriteResult.SUPERSEDED);
         refund.start();
@@ -135,7 +136,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void crashed_send_is_looked_up_not_retried() {
+    void refund_is_looked_up_not_resent_after_crash_during_send() {
         activities.during("send", () -> {
             throw new IllegalStateException("a bug");
         });
@@ -145,7 +146,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void send_times_out_when_lease_expires() throws IOException {
+    void send_activity_times_out_when_worker_lease_expires() throws IOException {
         var response = new CompletableFuture<Void>();
         activities.lease = Duration.ofSeconds(2);
         activities.during("send", () -> {
@@ -168,7 +169,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void database_step_is_retried_without_another_send() {
+    void failed_database_write_is_retried_without_resending_refund() {
         activities.during("complete", () -> {
             throw FakeActivities.databaseOutage();
         });
@@ -189,7 +190,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void run_for_existing_refund_skips_accept() {
+    void workflow_for_already_stored_refund_does_not_accept_it_again() {
         refund.start(refund.options(), new StoredRefundInput("shop", refund.key, "started by the dispatcher"));
 
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");

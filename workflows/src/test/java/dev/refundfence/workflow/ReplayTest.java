@@ -51,12 +51,12 @@ class ReplayTest {
 
     @ParameterizedTest
     @MethodSource("histories")
-    void recorded_history_replays(Path file) throws Exception {
+    void current_code_can_replay_recorded_workflow_histories(Path file) throws Exception {
         replay(file, RefundWorkflowImpl.class);
     }
 
     @Test
-    void replay_detects_changed_steps() {
+    void replay_fails_when_workflow_steps_have_changed() {
         assertThatThrownBy(() -> replay(Path.of("paid.json"), SleepsFirst.class))
                 .hasStackTraceContaining("NonDeterministicException");
     }

@@ -30,7 +30,7 @@ class RunDisplayTest {
     }
 
     @Test
-    void summaries_show_amount_and_next_step() {
+    void temporal_ui_shows_refund_amount_and_next_step() {
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "unknown: the connection was cut"));
         refund.start();
         refund.awaitResult();

@@ -85,7 +85,7 @@ class TemporalRefundClientTest {
     }
 
     @Test
-    void reports_a_conflict() {
+    void reports_conflict_when_operation_key_is_reused() {
         activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
 
         assertThat(client.request(request)).isInstanceOf(Acceptance.Conflict.class);
@@ -126,7 +126,7 @@ class TemporalRefundClientTest {
         "ExecuteMultiOperation, UNAVAILABLE",
         "ExecuteMultiOperation, FAILED_PRECONDITION"
     })
-    void retries_a_failed_call(String rpc, Status.Code code) {
+    void retries_failed_call_to_temporal(String rpc, Status.Code code) {
         var hasFailed = new AtomicBoolean();
         var failsOnce = new ClientInterceptor() {
             @Override

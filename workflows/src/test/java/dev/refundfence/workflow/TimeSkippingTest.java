@@ -31,7 +31,7 @@ class TimeSkippingTest {
     }
 
     @Test
-    void missing_refund_fails_workflow_after_a_day() {
+    void workflow_fails_after_a_day_if_refund_is_not_in_database() {
         activities.store(Statuses.inReview());
         refund.start();
         refund.awaitSleep();
@@ -47,7 +47,7 @@ class TimeSkippingTest {
     }
 
     @Test
-    void pending_cancel_is_retried_without_signal() {
+    void postponed_cancellation_is_retried_on_a_timer() {
         activities.store(Statuses.inReview());
         activities.recoveryMode = true;
         refund.start();

@@ -25,7 +25,7 @@ class WaitTest {
     }
 
     @Test
-    void signal_ends_a_wait_early() {
+    void signal_wakes_waiting_workflow_early() {
         activities.store(Statuses.ready(NextAction.RECONCILE, Duration.ofHours(6)));
         refund.start();
         HistoryEvent timer = refund.awaitEvent(EVENT_TYPE_TIMER_STARTED);
@@ -86,7 +86,7 @@ class WaitTest {
     }
 
     @Test
-    void long_history_continues_as_new() {
+    void workflow_continues_as_new_when_history_grows_long() {
         activities.store(Statuses.queued());
         refund.start();
         refund.awaitSleep();

@@ -81,7 +81,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void wait_time_extends_client_timeout_across_retries() throws IOException {
+    void client_keeps_retrying_past_its_timeout_while_waiting_for_outcome() throws IOException {
         clientReceiving("cut", "200 " + DOCUMENT.formatted("\"state\":\"ready\",\"provider_refund_id\":\"re_1\""));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         var impatient = new HttpRefundClient(address, "shop", SECRET, Duration.ZERO, HttpClient.newHttpClient());
@@ -97,7 +97,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void retry_omits_prefer_header_once_wait_expires() throws IOException {
+    void retry_stops_asking_server_to_wait_once_wait_time_expires() throws IOException {
         // The pause before the retry is longer than this wait.
         RefundOutcome result = clientReceiving("cut", "200 {\"operation_key\":\"key\"}")
                 .requestAndWait(REQUEST, Duration.ofMillis(50));
@@ -156,7 +156,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void provider_outage_defers_refund_and_fails_registration() throws IOException {
+    void provider_outage_defers_refund_but_fails_payment_registration() throws IOException {
         String outage = "503 {\"code\":\"provider_unavailable\",\"detail\":\"why\"}";
         RefundClient client = clientReceiving(outage, outage);
 
@@ -179,7 +179,7 @@ class HttpRefundClientTest {
         "paid_another_way, manual_payout, PAID_ANOTHER_WAY",
         "new_state, declined, UNKNOWN"
     })
-    void failure_code_does_not_imply_failed_state(String state, String code, State expected) {
+    void refund_with_failure_code_is_not_always_in_failed_state(String state, String code, State expected) {
         String json = DOCUMENT.formatted("\"state\":\"" + state + "\",\"failure_code\":\"" + code + "\"");
 
         assertThat(Refund.fromJson(json).state()).isEqualTo(expected);

@@ -30,7 +30,7 @@ class CleanStartTest {
     JdbcTemplate database;
 
     @RepeatedTest(2)
-    void fake_and_outbox_are_reset_between_tests() {
+    void fake_client_and_outbox_are_reset_between_tests() {
         assertThat(database.queryForList("SELECT name FROM refund_outbox")).isEmpty();
         assertThat(fake)
                 .usingRecursiveComparison()
@@ -54,7 +54,7 @@ class CleanStartTest {
     }
 
     @Test
-    void cursor_from_before_reset_reports_a_gap() {
+    void resetting_fake_client_invalidates_earlier_pagination_cursors() {
         String cursor = fake.outcomes(null).nextCursor();
         assertThat(fake.outcomes(cursor).gap()).isFalse();
 
@@ -64,7 +64,7 @@ class CleanStartTest {
     }
 
     @Test
-    void relay_has_no_background_threads(@Autowired Environment settings) {
+    void outbox_relay_starts_no_background_threads_in_tests(@Autowired Environment settings) {
         assertThat(settings.getProperty("refund-fence.outbox.threads")).isEqualTo("0");
     }
 }

@@ -189,7 +189,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void refund_is_sent_in_its_original_trace() {
+    void refund_is_sent_with_trace_id_of_original_request() {
         String trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
         TraceParent.runIn(trace, () -> commit(() -> refunds.request("traced", "pay", euros(30))));
 
@@ -253,7 +253,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void rejected_credentials_show_in_health_until_fixed() {
+    void health_check_reports_rejected_credentials_until_they_are_fixed() {
         service.rejectCredentials(true);
         request("one", 30);
         relay.drain();
@@ -321,7 +321,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void outcome_feed_triggers_reads_only_for_changed_refunds() {
+    void outbox_fetches_status_only_for_refunds_that_changed() {
         startFeed();
         service.sendToReview("decided");
         List.of("returned", "decided", "unchanged").forEach(key -> request(key, 10));
@@ -343,7 +343,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void already_reported_outcome_is_not_read_again() {
+    void outbox_does_not_fetch_status_again_after_notifying_listeners() {
         startFeed();
         request("one", 30);
         processDueRows();
@@ -356,7 +356,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void outcomes_are_reported_after_feed_recovers() {
+    void listeners_are_notified_once_outcomes_endpoint_is_available_again() {
         startFeed();
         request("one", 30);
         processDueRows();
@@ -375,7 +375,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void feed_gap_rechecks_old_refunds_after_new_ones() {
+    void after_missed_events_old_refunds_are_rechecked_after_new_refunds() {
         request("one", 30);
         processDueRows();
         service.returnRefund("one");
@@ -391,7 +391,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void outdated_table_is_rejected() {
+    void outbox_table_with_outdated_schema_is_rejected() {
         jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN last_rejection_code TO other");
         try {
             assertThatThrownBy(() -> shop.getBean(Outbox.class).ensureAndLocateTable(true))
@@ -414,7 +414,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void returned_refund_is_reported_before_bulk_refunds() {
+    void listeners_learn_of_returned_refund_before_bulk_refunds_are_sent() {
         startFeed();
         request("one", 30);
         processDueRows();
@@ -437,7 +437,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void feed_gap_rechecks_refunds_beyond_first_page() {
+    void all_refunds_are_rechecked_after_outbox_misses_events() {
         jdbc.update("INSERT INTO refund_outbox (kind, name, payment_id, body, delivered, created_at, due_at) VALUES "
                 + IntStream.range(0, 1_001)
                         .mapToObj(i -> "('refund', 'r%d', 'pay', '', TRUE, 0, %d)".formatted(i, Long.MAX_VALUE))
@@ -479,7 +479,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void only_stored_rejection_is_reported_as_failed_refund() {
+    void excessive_amount_fails_refund_but_invalid_request_stays_in_outbox() {
         request("too-much", 101);
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));
@@ -492,7 +492,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void each_rejection_is_reported_once() {
+    void listener_is_notified_once_for_each_rejected_request() {
         commit(() -> refunds.request("one", "late", new Money(3_000, "USD")));
         relay.drain();
         service.setServiceDown(true);
@@ -527,7 +527,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void rejected_registration_is_reported_for_its_refund() {
+    void refund_is_reported_as_rejected_if_its_payment_cannot_be_registered() {
         service.register(new NewPayment("pay", "stripe", "pi_of_another_customer", euros(100)));
         processDueRows();
 
@@ -540,7 +540,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void dismissed_request_ends_as_cancelled() {
+    void rejected_request_that_is_then_cancelled_is_reported_as_cancelled() {
         commit(() -> refunds.request(NewRefund.remainingBalance("one", "unregistered", "EUR")));
         relay.drain();
 
@@ -558,7 +558,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void rejected_request_backs_off_until_corrected() {
+    void rejected_request_is_retried_with_backoff_until_corrected() {
         commit(() -> refunds.request("one", "pay", new Money(3_000, "USD")));
 
         runRelayFor(Duration.ofMinutes(11));
@@ -570,7 +570,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void deferred_request_is_retried_hourly() {
+    void refund_for_unregistered_payment_is_retried_hourly() {
         commit(() -> refunds.request("one", "late", euros(30)));
         processDueRows();
         advanceTime(Duration.ofDays(30));
@@ -585,7 +585,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void recheck_skips_the_backoff() {
+    void manual_recheck_retries_request_without_waiting_for_backoff() {
         commit(() -> refunds.request("one", "late", euros(30)));
         processDueRows();
         service.register(new NewPayment("late", "stripe", "pi_late", euros(100)));
@@ -597,7 +597,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void wrong_secret_backs_off() {
+    void outbox_retries_with_backoff_when_its_secret_is_wrong() {
         processDueRows();
         service.rejectCredentials(true);
         request("one", 30);
@@ -608,7 +608,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void unreadable_status_backs_off() {
+    void outbox_retries_with_backoff_when_refund_status_is_unreadable() {
         isStatusUnreachable = true;
         request("one", 30);
 
@@ -622,7 +622,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void double_click_fails_and_remaining_balance_is_refundable() {
+    void double_click_refunds_once_and_remaining_balance_stays_refundable() {
         for (String click : List.of("first", "second")) {
             commit(() -> refunds.request(new NewRefund(click, PAYMENT, euros(30)).ifRefundableIs(euros(100))));
             relay.drain();
@@ -637,7 +637,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void provider_fields_are_sent_and_cannot_change() {
+    void provider_specific_fields_are_sent_and_cannot_be_changed_later() {
         var request = new NewRefund("one", "pay", euros(30))
                 .withProviderFields(Map.of("lineItems", List.of(Map.of("quantity", 1))));
         commit(() -> refunds.request(request));
@@ -663,7 +663,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void stored_request_keeps_provider_fields_and_seen_balance() {
+    void outbox_row_keeps_provider_specific_fields_and_expected_balance() {
         NewRefund request = new NewRefund("one", "pay", euros(30))
                 .withProviderFields(Map.of("reverse_transfer", true))
                 .ifRefundableIs(euros(100));
@@ -672,7 +672,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void only_invalid_request_can_be_corrected() {
+    void operation_key_can_be_reused_only_to_correct_invalid_request() {
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));
         relay.drain();
@@ -698,7 +698,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void conflicting_payment_id_blocks_its_refunds() {
+    void refund_is_blocked_if_its_payment_id_belongs_to_another_payment() {
         service.register(new NewPayment("pay", "stripe", "pi_of_another_customer", euros(100)));
         request("one", 30);
 
@@ -739,7 +739,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void invalid_refund_history_blocks_refunds_until_corrected() {
+    void payment_with_invalid_earlier_refunds_is_not_refunded_until_corrected() {
         commit(() -> refunds.register(withEarlier("old", 300)));
         request("old", 30);
         relay.drain();
@@ -804,7 +804,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void repeated_request_can_add_refund_history() {
+    void repeated_request_can_declare_that_refund_was_already_paid() {
         commit(() -> refunds.request(new NewRefund("old", PAYMENT, euros(30))));
         commit(() -> refunds.request(new NewRefund("old", withEarlier("old", 30), euros(30))));
 
@@ -838,7 +838,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void corrupt_row_or_failing_listener_blocks_no_other_refund() {
+    void corrupt_row_or_failing_listener_does_not_block_other_refunds() {
         List.of("damaged", "unwelcome", "fine").forEach(key -> request(key, 10));
         jdbc.update("UPDATE refund_outbox SET body = '{' WHERE name = 'damaged'");
         inListener = refund -> {
@@ -887,7 +887,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void unprocessed_row_shows_in_health_check() {
+    void health_check_reports_outbox_row_that_waits_too_long() {
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
 
         age("waiting_since", Duration.ofMinutes(6));
@@ -942,7 +942,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void second_instance_sends_refund_and_receives_webhook() throws Exception {
+    void another_application_instance_can_send_refund_and_receive_its_webhook() throws Exception {
         request("one", 30);
         try (var other = start(database)) {
             assertThat(calls.take().state()).isEqualTo(Refund.State.SUCCEEDED);

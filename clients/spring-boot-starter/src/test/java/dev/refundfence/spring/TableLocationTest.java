@@ -10,7 +10,7 @@ class TableLocationTest {
     private final TableLocation relays = new TableLocation("shop", "db-1", "jdbc:mysql://db/shop?password=hush");
 
     @Test
-    void table_is_the_same_after_failover() {
+    void outbox_table_is_recognized_after_database_failover() {
         assertThat(new TableLocation("shop", "db-2", relays.login()).isSameTableAs(relays))
                 .isTrue();
     }

@@ -22,7 +22,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void p99_is_maximum_below_hundred_samples() {
+    void p99_equals_maximum_with_fewer_than_100_samples() {
         assertThat(samples(IntStream.rangeClosed(1, 99).asDoubleStream().toArray())
                         .percentile(99))
                 .isEqualTo(99);
@@ -32,7 +32,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void cell_shows_range_and_omits_unmeasured_values() {
+    void result_is_formatted_as_median_with_range_or_as_dash() {
         assertThat(samples(21, 19.04, 20).format(Metric.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
         assertThat(samples(1000).format(Metric.DUPLICATES_PER_THOUSAND_CALLS)).isEqualTo("1,000");
         assertThat(samples(Double.NaN).format(Metric.DUPLICATES_PER_THOUSAND_CALLS))
@@ -48,13 +48,13 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void local_activities_count_once_per_workflow_task() {
+    void local_activities_are_billed_once_per_workflow_task() {
         assertThat(ContenderTemporal.billableActions(List.of(localActivity(4), localActivity(4), localActivity(9))))
                 .isEqualTo(2);
     }
 
     @Test
-    void signal_counts_as_action_unless_sent_with_start() {
+    void temporal_signal_counts_as_billable_action_unless_sent_with_start() {
         HistoryEvent start =
                 event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED).build();
         HistoryEvent.Builder signal = event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED);
@@ -68,7 +68,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void report_replaces_only_results_and_scales_bars(@TempDir Path docs) throws IOException {
+    void report_updates_results_section_of_page_and_draws_chart(@TempDir Path docs) throws IOException {
         Path images = Files.createDirectory(docs.resolve("images"));
         Path page = Files.writeString(
                 Files.createDirectory(docs.resolve("explanation")).resolve("benchmark.md"),

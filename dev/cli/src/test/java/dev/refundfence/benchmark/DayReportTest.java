@@ -14,7 +14,7 @@ class DayReportTest {
     private static final String SEND = LimitedStripe.REFUND_ENDPOINT;
 
     @Test
-    void report_separates_throttled_requests_and_single_refunds() {
+    void report_counts_throttled_requests_and_non_batch_refunds_separately() {
         List<Call> calls = List.of(
                 new Call(0, READ, "ch_1", 200),
                 new Call(0, READ, "ch_2", 429),
@@ -46,7 +46,7 @@ class DayReportTest {
     }
 
     @Test
-    void fake_enforces_endpoint_and_global_rate_limits() {
+    void fake_stripe_enforces_per_endpoint_and_global_rate_limits() {
         var limits = new StripeLimits(5);
 
         assertThat(countPassing(limits, "a", 0)).isEqualTo(5);

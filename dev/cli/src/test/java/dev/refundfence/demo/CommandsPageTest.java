@@ -59,7 +59,7 @@ class CommandsPageTest {
     private final Path home = Folders.home();
 
     @Test
-    void page_matches_command_help() throws IOException {
+    void documentation_matches_help_text_of_commands() throws IOException {
         List<CommandLine> commands =
                 below(DevMain.commandLine(Map.of()).setUsageHelpWidth(WIDTH)).toList();
         String text = PAGE.formatted(

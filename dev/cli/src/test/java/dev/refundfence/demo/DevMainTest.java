@@ -37,7 +37,7 @@ class DevMainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"demo", "up", "down", "test-payment", "bench", "ledger"})
-    void every_command_has_help_and_launcher_route(String command) throws IOException {
+    void every_command_has_help_and_is_known_to_launcher_script(String command) throws IOException {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
         assertThat(Files.readAllLines(Folders.home().resolve("refunds")))
@@ -45,12 +45,12 @@ class DevMainTest {
     }
 
     @Test
-    void stopping_nothing_succeeds() {
+    void down_command_succeeds_when_nothing_is_running() {
         assertThat(run("down")).isEqualTo(ExitStatus.SUCCESS);
     }
 
     @Test
-    void stopped_application_error_includes_fix() throws IOException {
+    void error_explains_what_to_do_when_application_is_not_running() throws IOException {
         StackState.ofThisProcess(Map.of("application", "http://127.0.0.1:" + Ports.reserveFree()))
                 .save(Files.createDirectories(home.resolve(".cache/stack")));
 
@@ -79,7 +79,7 @@ class DevMainTest {
     }
 
     @Test
-    void test_payment_reports_missing_ledger() throws IOException {
+    void creating_test_payment_fails_when_ledger_is_not_running() throws IOException {
         StackState.ofThisProcess(Map.of()).save(Files.createDirectories(home.resolve(".cache/stack")));
 
         assertThat(run("test-payment", "order-1")).isEqualTo(ExitStatus.SERVICE_MISSING);

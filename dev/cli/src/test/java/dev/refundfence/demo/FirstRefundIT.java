@@ -59,7 +59,7 @@ class FirstRefundIT {
     }
 
     @Test
-    void lost_response_is_recovered_and_refunded_once() {
+    void refund_is_paid_once_even_if_provider_response_is_lost() {
         assertThat(printed).contains("[\"SUCCEEDED\"]", "unknown", "reconcile", "\"refunded_minor\":3000");
         assertThat(moved(List.of("order-1001"))).containsExactly(new RefundTotal(1, 3_000));
     }
@@ -79,7 +79,7 @@ class FirstRefundIT {
     }
 
     @Test
-    void test_payments_produce_failed_returned_and_review_states() throws Exception {
+    void test_payments_can_trigger_failure_return_and_manual_review() throws Exception {
         assertThat(project.runAsCaller("""
                         for pair in declined:failed comes_back:returned review:manual_review; do
                           ./refunds test-payment ${pair%:*} --fate ${pair%:*}
@@ -122,7 +122,7 @@ class FirstRefundIT {
     /** The tenth refund of each payment is rolled back. Each has its own amount, a power of two, so the sum shows which were paid. */
     @ParameterizedTest
     @ValueSource(strings = {"http", "temporal"})
-    void randomly_killed_shop_loses_no_refund_or_outcome(String transport) throws Exception {
+    void no_refund_is_lost_when_example_shop_is_killed_randomly(String transport) throws Exception {
         List<String> payments = IntStream.range(0, REFUNDS / REFUNDS_OF_A_PAYMENT)
                 .mapToObj(number -> transport + "-" + number)
                 .toList();

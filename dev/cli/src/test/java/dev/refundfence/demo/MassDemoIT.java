@@ -33,7 +33,7 @@ class MassDemoIT {
     Path folder;
 
     @Test
-    void batch_survives_crashes_pause_and_empty_balance() throws Exception {
+    void batch_finishes_despite_crashes_pause_and_empty_provider_balance() throws Exception {
         try (var event = new CancelledEvent(LINES);
                 Stack stack = start(event);
                 var records = new ApplicationTables(stack.applicationSchema())) {
@@ -57,7 +57,7 @@ class MassDemoIT {
     }
 
     @Test
-    void cancel_leaves_each_line_refunded_or_cancelled() throws Exception {
+    void cancelling_batch_leaves_every_refund_either_paid_or_cancelled() throws Exception {
         try (var event = new CancelledEvent(LINES_TO_CANCEL);
                 Stack stack = start(event);
                 var records = new ApplicationTables(stack.applicationSchema())) {

@@ -72,7 +72,7 @@ class StarterRunsIT {
     }
 
     @Test
-    void idle_starter_starts_no_workflows() {
+    void idle_spring_boot_starter_starts_no_workflows() {
         await(() -> count("kind = 'feed'") == 1);
         long readsBefore = feedReads();
 
@@ -123,7 +123,7 @@ class StarterRunsIT {
     }
 
     @Test
-    void cancelling_rejected_request_finishes_outbox_row() {
+    void outbox_stops_retrying_rejected_request_once_it_is_cancelled() {
         shop.inTransaction(refunds -> refunds.request("not-owed", "never-registered", AMOUNT));
         await(() -> shop.rejections.containsKey("not-owed"));
         assertThat(shop.rejections).containsEntry("not-owed", "payment_unknown");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class UpWithProviderIT {
 
     @Test
-    void test_key_refunds_once_and_never_leaks() throws Exception {
+    void refund_with_stripe_test_account_pays_once_without_leaking_api_key() throws Exception {
         ProjectCopy project = ProjectCopy.alreadyBuilt();
         try (FakeStripe stripe = new FakeStripe()) {
             stripe.capture("pi_1", 2_000, "USD");

@@ -53,7 +53,7 @@ class ComposeTest {
     }
 
     @Test
-    void file_defines_expected_services_with_valid_keys() {
+    void compose_file_defines_expected_services_with_valid_keys() {
         assertThat(root.keySet()).isEqualTo(Set.of("name", "services", "volumes"));
         assertThat(services.keySet())
                 .isEqualTo(Set.of("database", "temporal", "ledger", "migrate", "application", "prometheus", "grafana"));
@@ -80,7 +80,7 @@ class ComposeTest {
     }
 
     @Test
-    void services_get_same_variables_as_local_stack() {
+    void containers_get_same_environment_variables_as_non_docker_setup() {
         StackPlan plan = new StackPlan(Path.of("f"), Map.of(), TemporalOptions.Storage.FILE_WITH_UI, Map.of());
         StackSettings settings = new StackSettings(plan, SCHEMA, SCHEMA);
         Set<String> application =
@@ -95,14 +95,14 @@ class ComposeTest {
     }
 
     @Test
-    void database_settings_match_local_stack() {
+    void database_settings_match_non_docker_setup() {
         assertThat(strings(services.get("database").get("command")))
                 .containsExactlyInAnyOrderElementsOf(
                         DatabaseOptions.persistent(Path.of("any")).serverOptions());
     }
 
     @Test
-    void application_waits_for_migration_without_its_password() {
+    void application_waits_for_migration_and_does_not_get_migration_password() {
         Map<String, Object> application = services.get("application");
         assertThat(map(application.get("depends_on")))
                 .containsEntry("migrate", Map.of("condition", "service_completed_successfully"));
@@ -149,7 +149,7 @@ class ComposeTest {
     }
 
     @Test
-    void driver_settings_match_code() {
+    void jdbc_url_options_in_compose_file_match_java_code() {
         String settings = new DatabaseAddress(1, "u", "p")
                 .url("s")
                 .replaceFirst(".*\\?", "")

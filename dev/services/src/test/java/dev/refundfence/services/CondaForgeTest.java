@@ -48,7 +48,7 @@ class CondaForgeTest {
     }
 
     @Test
-    void unsupported_platform_error_includes_fix() {
+    void error_explains_what_to_do_on_unsupported_platform() {
         assertThatThrownBy(() -> CondaForge.MYSQL.pins("aix-ppc64"))
                 .isInstanceOf(ServiceMissingException.class)
                 .hasMessageContainingAll("aix-ppc64", "mysqld on the PATH");

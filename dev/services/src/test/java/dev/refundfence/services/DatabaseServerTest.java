@@ -83,7 +83,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void persistent_folder_keeps_schema_and_is_locked(@TempDir Path folder) throws SQLException {
+    void data_folder_survives_restart_and_cannot_be_shared(@TempDir Path folder) throws SQLException {
         try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = first.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");

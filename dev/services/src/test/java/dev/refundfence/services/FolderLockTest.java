@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FolderLockTest {
     @Test
-    void failed_second_lock_keeps_folder_locked(@TempDir Path folder) throws Exception {
+    void folder_stays_locked_after_second_lock_attempt_fails(@TempDir Path folder) throws Exception {
         try (FolderLock held = FolderLock.acquire(folder)) {
             assertThatThrownBy(() -> FolderLock.acquire(held.folder()))
                     .isInstanceOf(FolderLock.FolderInUseException.class);

@@ -59,7 +59,7 @@ class JarsTest {
     }
 
     @Test
-    void missing_jar_error_says_to_build() {
+    void error_says_to_build_project_when_jar_is_missing() {
         assertThatThrownBy(() -> Jars.unpack(folder.resolve("none.jar"), folder))
                 .isInstanceOf(ServiceMissingException.class)
                 .hasMessageContaining("./refunds build");

@@ -11,7 +11,7 @@ class ServerSourceTest {
     /** Every module chooses in the same way, and this module is built first, so its line speaks for the whole build. */
     @Test
     @Tag("service")
-    void both_servers_start_on_this_machine() {
+    void database_and_temporal_servers_start_on_this_machine() {
         String servers = DatabaseServer.shared() + " and " + TemporalServer.shared();
         TestSession.announce("servers: " + servers);
 
@@ -19,14 +19,14 @@ class ServerSourceTest {
     }
 
     @Test
-    void environment_variable_selects_and_orders_sources() {
+    void environment_variable_selects_where_servers_are_obtained() {
         assertThat(ServerSource.parse("")).containsExactly(ServerSource.values());
         assertThat(ServerSource.parse("conda-forge, docker"))
                 .containsExactly(ServerSource.CONDA_FORGE, ServerSource.DOCKER);
     }
 
     @Test
-    void unknown_source_error_lists_valid_sources() {
+    void error_lists_valid_choices_when_server_source_is_unknown() {
         assertThatThrownBy(() -> ServerSource.parse("podman"))
                 .hasMessageContainingAll("TEST_SERVERS", "podman", "docker,path,conda-forge,download,embedded");
     }

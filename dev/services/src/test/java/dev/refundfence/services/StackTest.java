@@ -47,7 +47,7 @@ class StackTest {
 
     @Test
     @Tag("slow")
-    void stop_or_kill_leaves_no_process() throws Exception {
+    void stopping_or_killing_local_services_leaves_no_process_running() throws Exception {
         FakeService.packInto(home);
         Files.copy(Folders.home().resolve("docker-compose.yml"), home.resolve("docker-compose.yml"));
         // So that nothing is installed a second time.
@@ -76,7 +76,7 @@ class StackTest {
     }
 
     @Test
-    void busy_port_error_includes_setting_to_change() throws IOException {
+    void error_says_which_setting_to_change_when_port_is_busy() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Map<StackPort, Integer> ports = StackPort.reserveFreePorts();
             ports.put(StackPort.LEDGER, taken.getLocalPort());
@@ -89,7 +89,7 @@ class StackTest {
     }
 
     @Test
-    void invalid_port_error_includes_setting_name() {
+    void error_identifies_setting_that_has_invalid_port() {
         assertThatThrownBy(() -> StackPort.choose(Map.of("STACK_TEMPORAL_PORT", "70000"), home))
                 .hasMessageContaining("STACK_TEMPORAL_PORT")
                 .hasMessageContaining("70000");
@@ -107,7 +107,7 @@ class StackTest {
     }
 
     @Test
-    void busy_saved_port_changes_only_on_request() throws IOException {
+    void saved_port_is_kept_even_when_busy_unless_overridden() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             StackPort.save(Map.of(StackPort.LEDGER, taken.getLocalPort()), home);
 

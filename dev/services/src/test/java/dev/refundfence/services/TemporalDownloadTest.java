@@ -54,13 +54,13 @@ class TemporalDownloadTest {
     }
 
     @Test
-    void program_is_downloaded_once() {
+    void temporal_cli_is_downloaded_only_once() {
         assertThat(download()).isExecutable().hasContent("the program").isEqualTo(download());
         assertThat(requests).containsExactly("/cli/v" + TemporalDownload.VERSION, "/archive");
     }
 
     @Test
-    void blocked_download_explains_fix_and_delays_retry() throws IOException {
+    void failed_download_explains_fix_and_is_not_retried_immediately() throws IOException {
         blocked = true;
         for (int start = 0; start < 2; start++) {
             assertThatThrownBy(this::download)

@@ -88,7 +88,7 @@ class SimulatorTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void new_single_refunds() throws IOException {
+    void random_refund_scenarios_violate_no_invariant() throws IOException {
         assertThat(Search.run(
                         Long.getLong("simulator.from", System.currentTimeMillis()),
                         Integer.getInteger("simulator.count", 1_000)))
@@ -103,7 +103,7 @@ class SimulatorTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void new_shops_with_a_history() throws IOException {
+    void random_migration_scenarios_violate_no_invariant() throws IOException {
         int count = Integer.getInteger("simulator.count", 400);
 
         assertThat(Search.run(-Long.getLong("simulator.from", System.currentTimeMillis()) - count, count))
@@ -118,7 +118,7 @@ class SimulatorTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void new_batches() throws IOException {
+    void random_batch_scenarios_violate_no_invariant() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
 
         assertThat(Search.run(Simulator.FIRST_BATCH_SEED + from, Integer.getInteger("simulator.count", 400)))
@@ -133,7 +133,7 @@ class SimulatorTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void new_sellers() throws IOException {
+    void random_marketplace_scenarios_violate_no_invariant() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
         assertThat(Search.run(Simulator.FIRST_SELLER_SEED + from, Integer.getInteger("simulator.count", 400)))
                 .isEmpty();
@@ -147,7 +147,7 @@ class SimulatorTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void new_restores() throws IOException {
+    void random_restore_scenarios_violate_no_invariant() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
         assertThat(Search.run(Simulator.FIRST_RESTORE_SEED + from, Integer.getInteger("simulator.count", 200)))
                 .isEmpty();

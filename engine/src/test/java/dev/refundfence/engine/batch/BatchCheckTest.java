@@ -80,7 +80,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void check_considers_earlier_lines_and_registers_nothing() {
+    void preview_accounts_for_earlier_lines_without_registering_payments() {
         String refunded = shop.store.payment();
         shop.store.accepted(refunded);
 
@@ -116,7 +116,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void check_sees_earlier_lines_across_chunks() {
+    void preview_accounts_for_same_payments_lines_in_earlier_chunks() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(500));
         lines.add(line("rest", "order-1", null));
         lines.add(carrying("other-name", "order-0", "debit-2", 100L));
@@ -174,7 +174,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void an_outage_rejects_at_most_ten_lines() {
+    void provider_outage_rejects_at_most_ten_batch_lines() {
         failReadsOf(any -> true);
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -186,7 +186,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void successful_read_lets_check_reject_more_lines() {
+    void more_than_ten_unreadable_payments_are_rejected_if_provider_is_up() {
         failReadsOf(id -> !id.equals("debit-11"));
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -198,7 +198,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void lines_without_reads_do_not_bypass_outage_limit() {
+    void outage_rejects_at_most_ten_lines_even_if_others_pass() {
         failReadsOf(any -> true);
         List<BatchLine.Request> lines = new ArrayList<>();
         for (BatchLine.Request forAll : linesForAll(12)) {
@@ -215,7 +215,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void two_batches_pay_different_amounts_of_one_payment() {
+    void two_batches_can_refund_different_amounts_of_one_payment() {
         long tickets = shop.approved(tickets(1));
         long hotel = shop.checked(ANN, List.of(carrying("hotel", "order-1", "debit-1", 8_000L)));
         shop.runAndSend();
@@ -228,7 +228,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void small_refund_after_the_check_does_not_stop_the_line() {
+    void small_refund_made_after_preview_does_not_block_batch_line() {
         String payment = shop.store.payment();
         long id = shop.checked(CALLER, List.of(line("a", payment, 3_000L)));
         refundInDashboard("debit-" + payment, 500);
@@ -240,7 +240,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void confirmation_lapses_when_the_confirmed_refund_is_cancelled() {
+    void confirming_duplicate_warning_does_not_cover_replacement_of_cancelled_refund() {
         String payment = shop.store.payment();
         long confirmed = shop.store.accepted(payment);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
@@ -256,7 +256,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void confirmation_lapses_when_the_confirmed_dashboard_refund_fails() {
+    void confirming_duplicate_warning_does_not_cover_replacement_of_failed_refund() {
         String payment = shop.store.payment();
         String confirmed = Reports.dashboardRefund(shop.store, payment, 1_500);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
@@ -344,7 +344,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void former_reviewers_file_cannot_be_approved() {
+    void batch_cannot_be_approved_after_uploader_loses_reviewer_role() {
         long id = shop.checked(Actor.operator("removed"), tickets(1));
 
         Batches.Answer answer = shop.start(id, BOB);
@@ -355,7 +355,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void dashboard_refund_stops_line_without_webhook() {
+    void dashboard_refund_blocks_batch_line_even_without_webhook() {
         var ledger = new DashboardProvider(ACCOUNT);
         long id = shop.checked(CALLER, List.of(carrying("late", "order-1", ACCOUNT, 1_500L)));
         shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 2 DAY");
@@ -412,7 +412,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void dispute_after_check_holds_line() {
+    void dispute_opened_after_preview_puts_refund_on_hold() {
         String payment = shop.store.payment();
         shop.approved(List.of(line("line", payment, 2_000L)));
         shop.store.disputes.setDisputed(SHOP, payment, true);
@@ -453,7 +453,7 @@ class BatchCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void duplicate_rule_applies_across_batches(boolean isFirstSentBeforeSecondStarts) {
+    void possible_duplicate_is_detected_across_two_batches(boolean isFirstSentBeforeSecondStarts) {
         long first = shop.checked(ANN, List.of(carrying("monday", "order-1", "debit-1", 1_500L)));
         long second = shop.checked(ANN, List.of(carrying("tuesday", "order-1", "debit-1", 1_500L)));
 
@@ -473,7 +473,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void two_batches_with_one_key_pay_once() {
+    void same_operation_key_in_two_batches_is_refunded_once() {
         long first = shop.checked(ANN, tickets(1));
         long second = shop.checked(ANN, tickets(2));
 
@@ -517,7 +517,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void payment_registered_by_file_adopts_earlier_provider_reports() {
+    void webhooks_received_before_csv_registers_payment_still_count() {
         refundInDashboard("debit-1", 1_500);
         long id = shop.approved(tickets(2));
 

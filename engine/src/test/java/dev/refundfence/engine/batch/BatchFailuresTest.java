@@ -38,7 +38,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void six_of_first_ten_refunds_declined_pauses_batch() {
+    void batch_pauses_when_six_of_first_ten_refunds_are_declined() {
         long id = shop.approved(tickets(11));
         send(1, 10, RECEIVED);
         rejectByWebhook(1, 5);
@@ -54,7 +54,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void batch_waits_five_minutes_for_first_results() {
+    void batch_waits_up_to_five_minutes_for_first_refunds_to_finish() {
         long id = shop.approved(tickets(11));
         send(1, 10, RECEIVED);
         shop.store.asOwner("UPDATE batches SET changed_at = changed_at - INTERVAL 1 HOUR, runner_until = changed_at");
@@ -69,7 +69,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void five_successes_end_wait_for_first_results() {
+    void batch_continues_once_five_of_its_first_refunds_succeed() {
         long id = shop.approved(tickets(11));
         send(1, 4, PAID);
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(10);
@@ -93,7 +93,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void failures_for_different_causes_do_not_add_up() {
+    void failures_with_different_causes_do_not_pause_batch() {
         long id = shop.approved(tickets(25));
 
         send(1, 10, line -> new ProviderOutcome.Declined("cause_" + line % 2));

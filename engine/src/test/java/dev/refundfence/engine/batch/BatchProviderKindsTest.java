@@ -43,7 +43,7 @@ class BatchProviderKindsTest {
     // As at Adyen.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void top_up_retries_declined_line_unless_batch_cancelled(boolean isCancelled) {
+    void adding_funds_retries_declined_refund_unless_batch_is_cancelled(boolean isCancelled) {
         shop.sendTo(shop.provider, BatchFixture.CONTRACT.with(LookupPromise.NONE));
         long id = shop.approved(tickets(1));
         answerNext(new ProviderOutcome.Pending("pr-1", "received"));
@@ -63,7 +63,7 @@ class BatchProviderKindsTest {
 
     // As at Mollie.
     @Test
-    void line_queued_at_provider_is_not_reported_cancelled() {
+    void refund_queued_at_provider_is_not_shown_as_cancelled() {
         long id = shop.approved(tickets(2));
         shop.runWithoutSends();
         var queued = new ArrayList<SendRequest>();

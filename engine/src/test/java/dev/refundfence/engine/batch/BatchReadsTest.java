@@ -135,7 +135,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void quota_counts_actual_provider_requests(int count) {
+    void every_request_to_provider_counts_toward_rate_limit(int count) {
         requestsPerFind = count;
         new ProviderControls(shop.store.transactions)
                 .change(LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "one request a second"));
@@ -184,7 +184,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void line_depending_on_pending_refund_is_undecided(boolean isRegistered) {
+    void batch_line_is_undecided_while_pending_refund_uses_its_balance(boolean isRegistered) {
         askProvider();
         provider.make(null, 6_000).status = ReportedRefund.Status.PENDING;
         isTotalSure = false;
@@ -216,7 +216,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void skipped_line_reaches_the_inbox_if_the_dashboard_refund_fails() {
+    void skipped_batch_line_needs_attention_if_dashboard_refund_later_fails() {
         askProvider();
         register(ACCOUNT, 10_000);
         DashboardProvider.Refund byHand = provider.make(null, 10_000);
@@ -287,7 +287,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void file_cannot_raise_registered_capture() {
+    void csv_cannot_increase_captured_amount_of_registered_payment() {
         register("debit-1", 4_500);
 
         long id = shop.approved(tickets(2));
@@ -298,7 +298,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void file_cannot_raise_capture_registered_after_check() {
+    void csv_cannot_increase_amount_of_payment_registered_after_preview() {
         shop.approved(tickets(1));
         register("debit-1", 4_500);
 
@@ -318,7 +318,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void retries_only_failed_read_immediately() {
+    void preview_immediately_retries_only_the_provider_request_that_failed() {
         askProvider();
         unanswered.add("debit-1");
 
@@ -328,7 +328,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void waiting_check_rereads_only_failed_payment_after_delay() {
+    void preview_fetches_only_the_failed_payment_again_after_delay() {
         askProvider();
         unanswered.addAll(List.of("debit-1", "debit-2", "debit-1"));
         long id = shop.upload(ANN, tickets(2));

@@ -49,7 +49,7 @@ class BatchRecoveryTest {
     }
 
     @Test
-    void only_uploads_and_pauses_are_allowed() {
+    void recovery_mode_only_allows_uploading_and_pausing_batches() {
         long started = shop.approved(tickets(1));
         recovery.start(APPROVER);
 
@@ -82,7 +82,7 @@ class BatchRecoveryTest {
     }
 
     @Test
-    void line_sent_before_data_loss_is_recorded() {
+    void refund_sent_before_data_loss_is_recorded_as_paid() {
         String payment = shop.store.payment();
         long id = shop.approved(List.of(line("k-1", payment, 6_000L)));
         reportLostSend(payment);

@@ -56,7 +56,7 @@ class BatchRunTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void concurrent_runners_store_chunk_once() {
+    void two_workers_submit_the_same_batch_lines_only_once() {
         long id = shop.upload(ANN, tickets(12));
         try (var late = afterReadingTheCursor(shop.runner()::checkUploadedBatches)) {
             assertThat(shop.runner().checkUploadedBatches()).isTrue();
@@ -82,7 +82,7 @@ class BatchRunTest {
     }
 
     @Test
-    void batch_survives_runner_crash_around_any_commit() {
+    void batch_finishes_despite_worker_crash_before_or_after_any_commit() {
         long id = shop.upload(ANN, tickets(11));
         for (int survived = 0; shop.batch(id).state() != BatchState.FINISHED; survived++) {
             assertThat(survived).isLessThan(100);
@@ -98,7 +98,7 @@ class BatchRunTest {
     }
 
     @Test
-    void runner_queues_four_seconds_worth_of_lines() {
+    void batch_queues_only_as_many_refunds_as_four_seconds_allow() {
         long id = approvedAndPastItsTrial(tickets(40));
         limitTo(4);
 
@@ -112,7 +112,7 @@ class BatchRunTest {
     }
 
     @Test
-    void full_refund_line_and_api_request_share_key() {
+    void same_key_in_batch_and_api_identifies_one_full_refund() {
         String payment = shop.store.payment();
         shop.approved(List.of(line("rest", payment, null)));
         shop.runAndSend();
@@ -132,7 +132,7 @@ class BatchRunTest {
     }
 
     @Test
-    void held_refund_makes_room_for_the_next_line() {
+    void refund_on_hold_does_not_block_next_batch_line() {
         long id = approvedAndPastItsTrial(tickets(25));
         limitTo(1);
         shop.runWithoutSends();
@@ -183,7 +183,7 @@ class BatchRunTest {
     }
 
     @Test
-    void the_queue_shrinks_while_429s_lower_the_rate() {
+    void batch_queues_fewer_refunds_while_provider_returns_429() {
         long id = approvedAndPastItsTrial(tickets(22));
         limitTo(4);
         shop.store.rows.execute("UPDATE provider_controls SET slowed_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
@@ -254,7 +254,7 @@ class BatchRunTest {
     }
 
     @Test
-    void cancel_continues_until_all_refunds_finish() {
+    void batch_keeps_cancelling_until_all_its_refunds_are_finished() {
         long id = shop.approved(tickets(12));
         shop.runWithoutSends();
         ClaimResult willBePaid = shop.store.claim(shop.job("k-1"));
@@ -275,7 +275,7 @@ class BatchRunTest {
     }
 
     @Test
-    void cancel_skips_refund_with_lost_response() {
+    void cancelling_batch_does_not_cancel_refund_with_unknown_outcome() {
         long id = shop.approved(tickets(3));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.provider.onNextCall(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
@@ -296,7 +296,7 @@ class BatchRunTest {
     }
 
     @Test
-    void cancels_declined_line_without_waiting_for_funds() {
+    void cancelling_batch_cancels_refund_declined_for_insufficient_funds() {
         long id = shop.approved(tickets(1));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();
@@ -308,7 +308,7 @@ class BatchRunTest {
     }
 
     @Test
-    void cancel_lets_unanswered_send_finish() {
+    void cancelling_batch_lets_refund_in_flight_finish() {
         long id = shop.approved(tickets(2));
         shop.runWithoutSends();
         long job = shop.job("k-1");
@@ -333,7 +333,7 @@ class BatchRunTest {
     }
 
     @Test
-    void cancel_stops_chunk_that_is_being_submitted() {
+    void cancelling_batch_stops_lines_that_are_being_submitted() {
         long id = shop.approved(tickets(2));
         try (var late = afterReadingTheCursor(shop.runner()::advanceStartedBatches)) {
             shop.batches.cancel(id, ANN, null);
@@ -346,7 +346,7 @@ class BatchRunTest {
     }
 
     @Test
-    void top_up_retries_declined_refund_and_resumes_batch() {
+    void adding_funds_retries_declined_refund_and_resumes_batch() {
         long id = shop.approved(tickets(11));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();

@@ -49,7 +49,7 @@ class CorrectedFileTest {
     private final long began = System.nanoTime();
 
     @Test
-    void corrected_file_refunds_all_cancelled_lines() {
+    void corrected_csv_refunds_everything_that_cancelled_batch_left_unpaid() {
         fixture.sendTo(provider, BatchFixture.CONTRACT);
         fixture.controls.change(LEDGER, new Change(null, 100.0, null), new AuditInfo("ann", "a short queue"));
 

@@ -51,7 +51,7 @@ class LineSearchTest {
     private final PersonalDataEraser content = new PersonalDataEraser(fixture.store.transactions, Duration.ZERO);
 
     @Test
-    void finds_waiting_line_by_any_identifier() {
+    void finds_unsubmitted_batch_line_by_any_identifier() {
         started(JANE, JOHN);
 
         assertThat(List.of("#1001", "1001", "jane.doe@EXAMPLE.com", "jane", "K-1", "order-1", "Debit-1"))
@@ -122,7 +122,7 @@ class LineSearchTest {
     }
 
     @Test
-    void newer_file_replaces_line_of_paused_file() {
+    void newer_csv_replaces_matching_line_of_paused_batch() {
         long paused = started(JANE);
         fixture.batches.pause(paused, ANN);
         long corrected = started(line(1, 150, "", ""));
@@ -138,7 +138,7 @@ class LineSearchTest {
     }
 
     @Test
-    void failed_line_is_shown_waiting_under_retry_key() {
+    void failed_batch_line_shows_as_waiting_when_it_is_retried() {
         long first = started(JANE);
         fixture.runWithoutSends();
         fixture.decline("k-1");
@@ -176,7 +176,7 @@ class LineSearchTest {
     }
 
     @Test
-    void finds_waiting_line_under_other_payment_id() {
+    void finds_batch_line_by_alternative_id_of_its_payment() {
         started(JANE, JOHN);
 
         registerJanesPaymentAs("shop-77");
@@ -245,7 +245,7 @@ class LineSearchTest {
     }
 
     @Test
-    void erasure_removes_order_number_and_customer() {
+    void erasing_personal_data_removes_order_number_and_customer() {
         started(JANE, JOHN);
         fixture.runAndSend();
 
@@ -261,7 +261,7 @@ class LineSearchTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"order-1", "debit-1", "1001"})
-    void erasure_covers_a_payment_that_was_never_registered(String id) {
+    void personal_data_is_erased_even_if_payment_was_never_registered(String id) {
         long batch = started(JANE, JOHN, JANE, leftOut("debit-1"));
         assertThat(erase(id)).isEqualTo(new ErasureResult.InUse());
         withdrawals.withdrawLine(batch, 1, "ann", "Jane took a voucher");
@@ -280,7 +280,7 @@ class LineSearchTest {
     }
 
     @Test
-    void erasure_covers_a_payment_registered_later_under_another_id() {
+    void personal_data_is_erased_if_payment_was_registered_under_another_id() {
         fixture.batches.cancel(started(JANE, JOHN), ANN, "wrong file");
         fixture.runWithoutSends();
         registerJanesPaymentAs("shop-77");
@@ -291,7 +291,7 @@ class LineSearchTest {
     }
 
     @Test
-    void retention_covers_a_payment_that_was_never_registered() {
+    void personal_data_expires_even_if_payment_was_never_registered() {
         long id = started(JANE);
         content.eraseNextExpired();
         assertThat(keysFoundBy("jane")).as("a waiting line is kept").containsExactly("k-1");

@@ -74,7 +74,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void tickets_with_different_numbers_need_no_confirmation() {
+    void refunds_for_different_support_tickets_need_no_confirmation() {
         String payment = shop.store.payment();
         var numbered = new ExportFacts(true, null, false);
 
@@ -86,7 +86,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void line_without_duplicate_warning_acknowledges_no_external_money() {
+    void batch_line_without_duplicate_warning_is_still_checked_for_duplicates() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "before-the-check", 800);
         long id = shop.checked(ANN, List.of(line("a", payment, 2_000L)));
@@ -120,7 +120,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void rechecked_and_confirmed_lines_need_no_review() {
+    void batch_lines_confirmed_in_new_preview_are_refunded_without_review() {
         long first = shop.approved(List.of(attempt("a"), attempt("b"), line("rest", "order-1", null)));
         shop.runAndSend();
         assertThat(shop.lines(first))
@@ -137,7 +137,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirming_line_acknowledges_external_money_in_preview(boolean byOperator) {
+    void confirmed_batch_line_is_sent_despite_earlier_refund_shown_in_preview(boolean byOperator) {
         String payment = shop.store.payment();
         refundInDashboard(payment, "part", 2_000);
         long id = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
@@ -151,7 +151,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void full_refund_acknowledges_external_money_in_preview() {
+    void full_refund_is_sent_despite_earlier_refund_shown_in_preview() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "part", 6_000);
         long id = shop.approved(List.of(line("rest", payment, null)));
@@ -164,7 +164,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void refund_between_preview_and_start_stops_the_line(boolean byShop) {
+    void other_refund_made_after_preview_blocks_batch_line(boolean byShop) {
         String payment = shop.store.payment();
         long id = shop.checked(ANN, List.of(line("a", payment, 1_500L)));
         if (byShop) {
@@ -182,7 +182,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void later_external_refund_stops_confirmed_line() {
+    void later_dashboard_refund_blocks_batch_line_despite_confirmed_warning() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "shown", 3_000);
         long id = shop.checked(ANN, List.of(line("a", payment, 3_000L)));
@@ -197,7 +197,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirmation_covers_only_provider_total_at_preview(boolean hasMore) {
+    void confirming_duplicate_warning_covers_only_amount_refunded_before_preview(boolean hasMore) {
         var dashboard = new DashboardProvider(ACCOUNT) {
             @Override
             public ProviderContract contract() {

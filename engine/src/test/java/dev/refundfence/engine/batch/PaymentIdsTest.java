@@ -53,7 +53,7 @@ class PaymentIdsTest {
     private final RefundRequests requests = new RefundRequests(store.refundIntake, store.payments, registrations);
 
     @Test
-    void both_ids_share_one_balance() {
+    void payment_with_two_ids_has_one_refundable_balance() {
         payFromFile("debit-1", "debit-1");
 
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(OK);
@@ -66,7 +66,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void request_under_second_id_repeats_batch_refund() {
+    void request_with_alternative_payment_id_returns_existing_batch_refund() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -77,7 +77,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void batch_refund_stops_duplicate_from_shop() {
+    void shop_cannot_duplicate_batch_refund_by_using_another_payment_id() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -88,7 +88,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void payment_details_in_file_add_second_id() {
+    void csv_can_add_second_id_to_existing_payment() {
         payFromFile("debit-1", "debit-1");
 
         requests.accept(
@@ -106,7 +106,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void history_and_chargeback_reduce_same_balance() {
+    void past_refunds_and_chargeback_under_either_id_reduce_same_balance() {
         payFromFile("debit-1", "debit-1");
         var voucher = new EarlierRefund(1_000, null, null, null, true);
         var at = new ValidPaymentRequest.ProviderRef(LEDGER, null, "debit-1");
@@ -169,7 +169,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void correction_by_the_second_id_changes_only_the_amount() {
+    void correcting_payment_by_its_second_id_changes_only_amount() {
         register("debit-1", "debit-1", 10_000);
         register("order-1", "debit-1", 10_000);
 
@@ -181,7 +181,7 @@ class PaymentIdsTest {
     }
 
     @RepeatedTest(5)
-    void one_of_two_concurrent_ids_wins() {
+    void only_one_of_two_concurrently_added_payment_ids_is_accepted() {
         register("debit-1", "debit-1", 10_000);
 
         assertThat(together(() -> register("order-1", "debit-1", 10_000), () -> register("order-2", "debit-1", 10_000)))
@@ -189,7 +189,7 @@ class PaymentIdsTest {
     }
 
     @RepeatedTest(5)
-    void one_of_two_concurrent_payments_gets_the_id() {
+    void two_payments_registered_concurrently_cannot_get_same_id() {
         register("debit-1", "debit-1", 10_000);
 
         assertThat(together(() -> register("order-1", "debit-1", 10_000), () -> register("order-1", "debit-2", 10_000)))
@@ -206,7 +206,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void waiting_line_uses_payment_registered_by_shop() {
+    void approved_batch_line_uses_payment_that_shop_registers_later() {
         shop.approved(List.of(carrying("ticket", "debit-1", "debit-1", 3_000L)));
         register("order-1", "debit-1", 10_000);
 
@@ -217,7 +217,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void line_stays_cancelled_under_shops_payment_id() {
+    void batch_line_stays_cancelled_when_shop_registers_another_payment_id() {
         var keys = new OperationKeyGenerator("Late show");
         String key = keys.keyOf(LEDGER, "debit-1", null).value();
         shop.approved(List.of(carrying(key, "debit-1", "debit-1", 3_000L)));
@@ -230,7 +230,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void lines_under_both_ids_share_one_balance() {
+    void batch_lines_using_either_payment_id_share_one_balance() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -240,7 +240,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void only_first_registration_can_lower_amount_from_file() {
+    void only_first_registration_can_lower_payment_amount_given_in_csv() {
         payFromFile("order-1", "debit-1");
 
         register("order-1", "debit-1", 4_500);
@@ -250,7 +250,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void remainder_of_understated_payment_appears_in_inbox() {
+    void unrefunded_remainder_needs_attention_if_csv_understated_payment_amount() {
         shop.approved(List.of(carrying("ticket", "order-1", "debit-1", null)));
         shop.runAndSend();
 
@@ -264,7 +264,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void amount_cannot_drop_below_refunded_total() {
+    void payment_amount_cannot_drop_below_refunded_total() {
         payFromFile("debit-1", "debit-1");
         StoredPayment before = stored("debit-1");
 
@@ -316,7 +316,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void hash_prefix_is_ignored_only_for_unknown_id() {
+    void leading_hash_sign_is_ignored_only_if_payment_id_is_unknown() {
         register("1001", "debit-1", 10_000);
         register("1002", "debit-2", 10_000);
         register("#1002", "debit-3", 10_000);

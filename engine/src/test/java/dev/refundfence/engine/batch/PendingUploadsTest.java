@@ -37,7 +37,7 @@ class PendingUploadsTest {
     }
 
     @Test
-    void next_upload_or_one_hour_deletes_file() throws IOException {
+    void file_is_deleted_by_next_upload_or_after_one_hour() throws IOException {
         String replaced = keep("ann");
         String old = keep("ann");
         String young = keep("bob");

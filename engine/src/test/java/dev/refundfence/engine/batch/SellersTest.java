@@ -99,7 +99,7 @@ class SellersTest {
         "acct_typo, seller: acct_typo is not connected",
         "club, seller must be the ID of a Stripe connected account"
     })
-    void invalid_seller_error_includes_field_and_fix(String seller, String message) {
+    void error_for_invalid_seller_says_which_field_to_fix(String seller, String message) {
         assertThat(rejection(registrations.register(payment(1, seller)))).startsWith(message);
         assertThat(store.payments.find(SHOP, "order-1")).isEmpty();
     }
@@ -144,7 +144,7 @@ class SellersTest {
     }
 
     @Test
-    void approval_is_tied_to_seller() {
+    void approval_applies_only_to_the_seller_that_was_approved() {
         ask(1, null);
         var refund = store.rows.job(job(1));
         String without = Holds.approvalDigest(refund, store.rows.paymentOf(job(1)));
@@ -199,7 +199,7 @@ class SellersTest {
     }
 
     @Test
-    void check_rejects_lines_of_disconnected_seller_immediately() {
+    void preview_immediately_rejects_batch_lines_of_disconnected_seller() {
         stripe.showBalance(1, "EUR");
         stripe.disconnect(CLUB);
 
@@ -216,7 +216,7 @@ class SellersTest {
     }
 
     @Test
-    void rejects_line_if_seller_changed_after_check() {
+    void rejects_batch_line_if_seller_changed_after_preview() {
         registrations.register(payment(1, CLUB));
         long batch = fixture.approved(lines().subList(0, 1));
         registrations.correct(payment(1, null));
@@ -227,7 +227,7 @@ class SellersTest {
     }
 
     @Test
-    void an_unanswered_send_stays_open_while_its_seller_is_disconnected() {
+    void refund_with_unknown_outcome_stays_open_while_seller_is_disconnected() {
         ask(1, CLUB);
         stripe.injectFaults("pi_1", Fault.RESPONSE_IS_LOST);
         fixture.runAndSend();
@@ -269,7 +269,7 @@ class SellersTest {
     }
 
     @Test
-    void unreadable_seller_balance_does_not_use_up_key() {
+    void request_can_reuse_its_key_after_seller_balance_was_unavailable() {
         registrations.register(payment(1, CLUB));
         stripe.disconnect(CLUB);
         assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.PROVIDER_UNAVAILABLE);
@@ -279,7 +279,7 @@ class SellersTest {
     }
 
     @Test
-    void incomplete_provider_total_delays_full_refund_one_day() {
+    void full_refund_waits_up_to_one_day_if_provider_total_is_incomplete() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.hideAmountRefunded("pi_1");
@@ -296,7 +296,7 @@ class SellersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"was disputed", "is partly captured", "lists its released rest", "is ordinary"})
-    void full_refund_waits_while_list_and_total_disagree(String charge) {
+    void full_refund_waits_while_providers_refund_list_and_total_disagree(String charge) {
         switch (charge) {
             case "was disputed" -> stripe.dispute("pi_1", "won");
             case "is partly captured" -> stripe.captureFirstPart("pi_1", 10_000, 14_000, "EUR");
@@ -318,7 +318,7 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"23, true", "25, false"})
-    void unregistered_payment_delays_full_refund_at_most_one_day(int hours, boolean isUndecided) {
+    void full_refund_of_unregistered_payment_waits_at_most_one_day(int hours, boolean isUndecided) {
         stripe.capture("pi_1", 10_000, "EUR");
         stripe.refundByOtherSystemAgo("pi_1", 500, Duration.ofDays(3));
         stripe.refundByOtherSystemAgo("pi_1", 2_500, Duration.ofHours(hours));
@@ -335,7 +335,7 @@ class SellersTest {
     }
 
     @Test
-    void full_refund_waits_if_total_omits_dashboard_refund() {
+    void full_refund_waits_if_providers_total_omits_dashboard_refund() {
         registrations.register(payment(1, CLUB));
         stripe.refundInDashboard("pi_1", 2_500);
         stripe.hideAmountRefunded("pi_1");
@@ -345,7 +345,8 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"8, 8, RUNNING, 14", "2, 14, PAUSED, 10", "14, 14, PAUSED, 10"})
-    void one_sellers_declines_do_not_pause_mixed_batch(int linesEach, int rejected, BatchState state, int accepted) {
+    void declines_for_one_seller_do_not_pause_batch_with_several_sellers(
+            int linesEach, int rejected, BatchState state, int accepted) {
         IntFunction<String> seller = n -> "acct_organiser" + (n - 1) / linesEach;
         IntStream.rangeClosed(1, 14)
                 .forEach(n -> stripe.captureDirectCharge(seller.apply(n), "pi_" + n, 10_000, "EUR", 0));
@@ -372,7 +373,7 @@ class SellersTest {
     }
 
     @Test
-    void destination_charge_refund_waits_for_seller_balance() {
+    void refund_of_destination_charge_waits_until_seller_has_funds() {
         stripe.captureDestinationCharge("pi_20", 10_000, "EUR", 0);
         stripe.emptySellerBalance(FakeStripe.DESTINATION);
         stripe.emptySellerBalance(CLUB);
@@ -391,7 +392,7 @@ class SellersTest {
     }
 
     @Test
-    void seller_event_affects_only_that_sellers_payments() {
+    void sellers_webhook_affects_only_that_sellers_payments() {
         registrations.register(payment(1, CLUB));
         registrations.register(payment(2, null));
 
@@ -407,7 +408,7 @@ class SellersTest {
     }
 
     @Test
-    void thin_event_triggers_lookup_only_for_matching_seller() {
+    void webhook_without_details_triggers_lookup_only_if_seller_matches() {
         ask(1, CLUB);
         fixture.runAndSend();
         String refund = stripe.refundIds("pi_1").getFirst();
@@ -424,7 +425,7 @@ class SellersTest {
     }
 
     @Test
-    void sellers_own_refund_event_does_not_block_sends() {
+    void webhook_about_sellers_own_refund_does_not_block_our_refunds() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.refundInDashboard("pi_1", 1_500);
@@ -464,7 +465,7 @@ class SellersTest {
     }
 
     @Test
-    void copied_key_cannot_affect_another_sellers_refund() {
+    void seller_copying_idempotency_key_cannot_affect_another_sellers_refund() {
         ask(1, CLUB);
         registrations.register(payment(9, BAND));
         var copied = new ReportedRefund(

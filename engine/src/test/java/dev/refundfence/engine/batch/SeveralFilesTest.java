@@ -25,7 +25,7 @@ class SeveralFilesTest {
     private final Withdrawals withdrawals = new Withdrawals(shop.store.transactions);
 
     @Test
-    void last_started_file_takes_over_shared_line() {
+    void line_in_two_batches_is_refunded_by_batch_started_last() {
         long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
         shop.batches.markHandled(wrong, "ann", 1, "wrong amount");
@@ -38,7 +38,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void resumed_file_leaves_line_to_corrected_file() {
+    void resumed_batch_skips_line_that_corrected_csv_also_contains() {
         long wrong = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.pause(wrong, ANN);
         long right = shop.approved(List.of(ticket("k-1", 450L)));
@@ -55,7 +55,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void line_replaced_by_cancelled_file_appears_in_inbox() {
+    void batch_line_needs_attention_if_batch_replacing_it_is_cancelled() {
         long right = shop.approved(tickets(1));
         long second = shop.approved(tickets(2));
         shop.batches.cancel(second, ANN, "the first batch pays them");
@@ -72,7 +72,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void line_stays_in_inbox_when_key_is_reused() {
+    void unpaid_line_still_needs_attention_if_another_payment_reuses_its_key() {
         long first = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.cancel(first, ANN, "too early");
 
@@ -83,7 +83,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelling_line_affects_already_checked_file() {
+    void cancelling_batch_line_also_cancels_it_in_previewed_batch() {
         var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
@@ -100,7 +100,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelling_retry_waives_original_failed_refund() {
+    void failed_refund_is_no_longer_owed_once_its_retry_is_cancelled() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -116,7 +116,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void lines_stay_in_the_inbox_until_their_recheck_starts() {
+    void unpaid_lines_need_attention_until_their_new_batch_starts() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(3));
 
         long again = shop.checkedAgain(id, ANN);
@@ -131,7 +131,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void rechecked_preview_keeps_lines_of_a_cancelled_file() {
+    void repeated_preview_keeps_lines_from_cancelled_batch() {
         long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
         shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
 
@@ -142,7 +142,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelled_order_is_not_refunded_under_item_keys() {
+    void cancelled_order_is_not_refunded_when_another_csv_lists_its_items() {
         var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
@@ -171,7 +171,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void line_with_shared_key_cannot_be_cancelled() {
+    void batch_line_cannot_be_cancelled_if_another_line_shares_its_key() {
         long id = shop.approved(List.of(ticket("k-1", 4_500L), carrying("k-1", "order-2", "debit-2", 3_000L)));
 
         assertThat(withdrawals.withdrawLine(id, 1, "ann", "took a voucher"))

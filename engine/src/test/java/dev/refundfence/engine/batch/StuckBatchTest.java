@@ -23,7 +23,7 @@ class StuckBatchTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void reports_check_that_fails_for_two_minutes() {
+    void batch_is_stuck_if_its_preview_fails_for_two_minutes() {
         long broken = shop.upload(ANN, tickets(1));
         shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
         shop.checked(ANN, List.of(carrying("other", "order-2", "debit-2", 1_500L)));
@@ -73,7 +73,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void reports_unsubmitted_lines_once_queue_is_empty() {
+    void batch_is_stuck_if_queue_is_empty_but_lines_remain() {
         long id = shop.approved(tickets(11));
         shop.runWithoutSends();
         shop.sendRound();
@@ -99,7 +99,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void runner_without_progress_allows_takeover() {
+    void another_worker_takes_over_batch_that_makes_no_progress() {
         long id = shop.approved(tickets(11));
         shop.lease = Duration.ofHours(1);
         shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");

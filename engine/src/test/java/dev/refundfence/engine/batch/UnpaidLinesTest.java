@@ -45,7 +45,7 @@ class UnpaidLinesTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void recheck_gives_cancelled_refunds_new_retry_keys() {
+    void retrying_cancelled_batch_gives_its_refunds_new_operation_keys() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(11));
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(11);
 
@@ -65,7 +65,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void all_files_derive_same_retry_key() {
+    void retry_of_refund_gets_same_key_in_every_batch() {
         long original = shop.cancelledWithItsFirstLinesQueued(tickets(1));
 
         for (long id : List.of(shop.checked(ANN, tickets(1)), shop.checkedAgain(original, ANN))) {
@@ -83,7 +83,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void failed_retry_with_long_key_gets_another_key() {
+    void failed_retry_can_be_retried_even_if_its_key_is_long() {
         String longKey = "k".repeat(120);
         long id = shop.cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
         long second = shop.checkedAgain(id, ANN);
@@ -101,7 +101,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void refund_paid_another_way_gets_no_retry_key() {
+    void refund_paid_another_way_is_not_retried() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(2));
         shop.store.asOwner("UPDATE refund_jobs SET state = 'paid_another_way', failure_code = 'already_paid'"
                 + " WHERE operation_key = 'k-1'");
@@ -112,7 +112,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void underpaid_line_reaches_inbox_despite_earlier_handled_mark() {
+    void underpaid_customer_needs_attention_even_if_marked_handled_earlier() {
         long wrong = shop.approved(ticketsOf(450, 12));
         shop.runWithoutSends();
         shop.finish(shop.store.claim(shop.job("k-1")));
@@ -134,7 +134,7 @@ class UnpaidLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void line_with_rejected_key_needs_confirmation(boolean byOperator) {
+    void batch_line_needs_confirmation_if_its_key_was_rejected_before(boolean byOperator) {
         String payment = shop.store.payment();
         shop.store.refundIntake.accept(
                 StoreFixture.request("a", payment, new Money(byOperator ? 1_500 : 20_000, "EUR")));
@@ -164,7 +164,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void corrected_file_clears_inbox_except_for_amount_conflicts() {
+    void corrected_csv_resolves_unpaid_lines_unless_refunded_amount_differs() {
         long wrong = shop.approved(
                 List.of(carrying("a", "order-1", "debit-1", 450L), carrying("b", "order-2", "debit-2", 45_000L)));
         shop.runAndSend();
@@ -180,7 +180,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void failed_refund_returns_running_batch_to_inbox() {
+    void running_batch_needs_attention_again_when_another_refund_fails() {
         long id = shop.approved(
                 List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
@@ -201,7 +201,7 @@ class UnpaidLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void reuploaded_file_gets_new_preview_after_fix(boolean wasStarted) {
+    void csv_uploaded_again_after_fixing_problem_gets_new_preview(boolean wasStarted) {
         List<BatchLine.Request> file = List.of(line("a", "order-1", 1_500L));
         long first = shop.checked(CALLER, file);
         if (wasStarted) {
@@ -221,7 +221,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void underpaid_customer_stays_in_inbox_and_gets_remainder() {
+    void underpaid_customer_stays_listed_as_unpaid_and_receives_remainder() {
         String key = new OperationKeyGenerator("festival")
                 .keyOf(LEDGER, "debit-1", null)
                 .value();
@@ -245,7 +245,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void replaced_file_cannot_refund_corrected_line() {
+    void outdated_csv_cannot_refund_line_that_corrected_csv_contains() {
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(carrying("a", "order-1", "debit-1", 4_500L)));
 
         long corrected = shop.approved(List.of(line("a", "order-1", 450L)));
@@ -259,7 +259,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void marking_handled_fails_if_new_line_failed_meanwhile() {
+    void batch_cannot_be_marked_handled_if_another_refund_failed_meanwhile() {
         long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -270,7 +270,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void newer_file_shows_later_failure_of_skipped_line() {
+    void batch_that_skipped_existing_refund_shows_its_later_failure() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         long newer = shop.approved(List.of(line("k-1", "order-1", 1_500L), line("b", "no-such-order", 100L)));
@@ -287,7 +287,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void lines_return_to_the_inbox_if_their_new_preview_is_cancelled() {
+    void unpaid_lines_need_attention_again_if_their_retry_is_cancelled() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(2));
 
         shop.batches.cancel(shop.checkedAgain(id, ANN), BOB, "one line looks odd");
@@ -299,7 +299,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void author_cannot_approve_lines_rechecked_by_colleague() {
+    void uploader_cannot_approve_own_lines_after_colleague_retries_them() {
         long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), BOB);
 
         assertThat(shop.start(again, ANN)).hasFieldOrPropertyWithValue("reason", Batches.RejectionReason.OWN_BATCH);
@@ -307,7 +307,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void recheck_needs_reviewer_and_no_waiting_lines() {
+    void only_reviewer_can_retry_batch_and_only_after_all_lines_are_submitted() {
         long id = shop.approved(tickets(1));
 
         assertThat(List.of(
@@ -320,7 +320,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void recheck_copies_unpaid_lines_across_chunks() {
+    void retrying_large_batch_copies_all_its_unpaid_lines() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(1));
         IntStream.range(0, 501).forEach(n -> lines.add(line("unknown-" + n, "no-such-order", 100L)));
         long id = shop.checked(CALLER, lines);
@@ -339,7 +339,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void refund_missed_by_check_still_stops_line() {
+    void earlier_refund_that_preview_missed_still_blocks_batch_line() {
         long wrong = shop.approved(tickets(1));
         shop.batches.cancel(wrong, ANN, "wrong file");
         shop.runWithoutSends();

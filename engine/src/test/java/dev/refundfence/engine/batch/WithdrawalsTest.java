@@ -89,7 +89,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void cancelled_key_stops_line_after_crash() {
+    void batch_line_is_not_refunded_if_only_its_key_was_cancelled() {
         long id = shop.approved(tickets(2));
 
         // As if the process had died before it marked the line.
@@ -102,7 +102,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void line_stays_cancelled_in_recheck_and_new_file(boolean isSubmitted) {
+    void cancelled_line_stays_cancelled_in_retried_batch_and_new_csv(boolean isSubmitted) {
         long id = shop.approved(tickets(2));
         if (isSubmitted) {
             shop.runWithoutSends();
@@ -125,7 +125,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void cancelling_failed_key_blocks_future_retry(boolean hasFailed) {
+    void cancelling_failed_refund_prevents_later_batch_from_retrying_it(boolean hasFailed) {
         long id = shop.approved(tickets(1));
         shop.runWithoutSends();
         if (hasFailed) {
@@ -149,7 +149,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @CsvSource({"k-1, false", "k-1, true", "k-1:again, false", "k-1:again, true"})
-    void original_or_retry_key_cancels_line(String key, boolean isSubmitted) {
+    void retried_batch_line_can_be_cancelled_by_old_or_new_key(String key, boolean isSubmitted) {
         long again = shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN);
         shop.start(again, BOB);
         if (isSubmitted) {
@@ -174,7 +174,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void operator_cannot_cancel_key_missing_from_all_files() {
+    void operator_cannot_cancel_operation_key_that_no_batch_contains() {
         long id = shop.approved(tickets(1));
 
         assertThat(withdrawals.cancelAsOperator(key("k-2"), "ann")).isInstanceOf(CancellationResult.NotFound.class);

@@ -67,7 +67,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void response_for_missing_refund_counts_as_external_money() {
+    void refund_missing_from_database_still_reduces_balance_when_provider_responds() {
         Fence fence = store.newClaim();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         provider.onNextCall(send -> {
@@ -90,7 +90,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void stall_beyond_the_limit_prevents_the_send() {
+    void worker_that_stalls_past_time_limit_does_not_send_refund() {
         assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY.plusNanos(1)))
                 .isEqualTo(new ProviderOutcome.NotSent(
                         StopReason.STALLED, "the worker stalled before it could call the provider", null));
@@ -98,13 +98,13 @@ class ProviderCallTest {
     }
 
     @Test
-    void stall_exactly_at_the_limit_still_sends() {
+    void worker_that_stalls_exactly_to_time_limit_still_sends_refund() {
         assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY)).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
-    void slow_begin_call_transaction_counts_as_stall() {
+    void slow_transaction_before_provider_call_counts_toward_time_limit() {
         Fence fence = store.newClaim();
         try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
             worker.stalls(ProviderContract.MAX_START_DELAY.plusNanos(1));
@@ -124,7 +124,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void lost_commit_ack_prevents_the_provider_call() {
+    void provider_is_not_called_if_database_commit_is_unconfirmed() {
         Fence fence = store.newClaim();
         database.loseNextResponseTo("commit");
         assertThatThrownBy(() -> worker.send(fence)).isInstanceOf(CommitUnknownException.class);
@@ -168,7 +168,7 @@ class ProviderCallTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rejections")
-    void stopped_call_sends_nothing_and_returns_the_reason(Supplier<Fence> arranged, ProviderOutcome report) {
+    void blocked_provider_call_sends_nothing_and_returns_reason(Supplier<Fence> arranged, ProviderOutcome report) {
         Fence fence = arranged.get();
         assertThat(worker.send(fence)).isEqualTo(report);
         assertThat(provider.requests()).isEmpty();

@@ -41,7 +41,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void write_fails_until_provider_response_is_stored() {
+    void refund_cannot_be_updated_until_providers_response_is_stored() {
         Fence fence = sendDuringOutage(provider::carryOut);
         assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
         database.refuseConnections(0);
@@ -50,7 +50,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void stale_workers_write_still_stores_its_response() {
+    void providers_response_is_stored_even_if_worker_is_stale() {
         Fence old = sendDuringOutage(provider::carryOut);
         Fence newest = store.takeOver(old);
         database.refuseConnections(0);
@@ -71,7 +71,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void response_is_stored_once_after_lost_commit_ack() {
+    void providers_response_is_stored_once_when_unconfirmed_commit_is_retried() {
         Fence fence = store.newClaim();
         provider.onNextCall(send -> {
             database.loseNextResponseTo("commit");
@@ -82,7 +82,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void not_sent_result_survives_outage_and_avoids_lookup() {
+    void request_that_was_never_sent_needs_no_lookup_after_database_outage() {
         Fence fence = sendDuringOutage(send -> ScriptedGateway.silence(new NotSent("connection_refused")));
         database.refuseConnections(0);
         assertThat(worker.write(fence).refund().nextAction()).isEqualTo(SEND);

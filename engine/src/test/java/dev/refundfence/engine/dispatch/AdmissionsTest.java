@@ -70,7 +70,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void single_refunds_get_four_of_five_slots() {
+    void single_refunds_get_four_turns_for_each_bulk_refund() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 4, true);
         accept("shop", "single", 12, false);
@@ -88,7 +88,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void recovery_and_outflow_lookups_skip_backlog() {
+    void lookups_of_abandoned_or_reported_refunds_skip_the_queue() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 5, true);
         Fence lost = store.newStartedSend();
@@ -100,7 +100,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void resend_skips_backlog_before_its_key_expires() {
+    void resend_skips_queue_because_its_idempotency_key_will_expire() {
         limit(ONE_IN_100_SECONDS);
         Fence fence = store.claimed(accept("shop", "single", 4, false).getLast());
         store.begin(fence, NextAction.SEND);
@@ -112,7 +112,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void all_instances_share_one_limit() {
+    void all_instances_share_one_rate_limit() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "single", 4, false);
         admissions.admitDueWork().forEach(this::claim);
@@ -165,7 +165,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void charges_extra_requests_and_returns_unused_permits() {
+    void rate_limit_counts_actual_requests_instead_of_expected_ones() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "single", 1, false);
         Permits permits = admissions.admitDueWork().getFirst().permits();
@@ -186,7 +186,8 @@ class AdmissionsTest {
         "true, false, 2",
         "true, true, 5",
     })
-    void send_reserves_permit_for_each_expected_request(boolean readsPayment, boolean hasEarlierRefund, int permits) {
+    void refund_reserves_rate_limit_for_each_expected_provider_request(
+            boolean readsPayment, boolean hasEarlierRefund, int permits) {
         String payment = store.payment();
         if (hasEarlierRefund) {
             Fence earlier = store.claimed(store.accepted(payment));
@@ -226,7 +227,7 @@ class AdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
-    void outflow_lookups_pause_after_provider_throttles_one(boolean rejected, int admittedNext) {
+    void lookups_of_reported_refunds_pause_after_provider_throttles_one(boolean rejected, int admittedNext) {
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
         var lookUp = (Admissions.Lookup) admissions.admitDueWork().getFirst();
@@ -270,7 +271,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void slow_temporal_limits_unclaimed_admissions() {
+    void only_few_refunds_are_dispatched_while_temporal_is_slow() {
         limit(5);
         accept("shop", "single", 8, false);
         List<Admissions.Work> unclaimed = new ArrayList<>();
@@ -286,7 +287,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void two_single_refunds_bypass_unclaimed_bulk_refunds() {
+    void two_single_refunds_are_dispatched_while_bulk_refunds_await_workers() {
         limit(5);
         accept("shop", "bulk", 8, true);
         assertThat(admitWithoutClaims()).containsExactly("bulk-0", "bulk-1", "bulk-2");
@@ -306,7 +307,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void only_one_claim_skips_queue_at_low_limit() {
+    void only_one_refund_skips_queue_when_rate_limit_is_low() {
         limit(2);
         admissions.admitDueWork();
         long first = accept("shop", "first", 1, false).getFirst();
@@ -317,7 +318,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void claim_queues_if_payment_has_another_open_refund() {
+    void refund_must_queue_if_its_payment_has_another_open_refund() {
         limit(100);
         admissions.admitDueWork();
         long job = accept("shop", "two", 2, false).getFirst();
@@ -326,7 +327,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void unused_admission_expires() {
+    void permission_to_send_expires_if_no_worker_claims_refund() {
         long job = store.accepted();
         assertThat(admitted()).singleElement().matches(refund -> !refund.previousAdmissionExpired());
         assertThat(admitted()).isEmpty();
@@ -337,7 +338,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void expired_admission_grants_no_claim() {
+    void worker_cannot_claim_refund_after_permission_to_send_expires() {
         long job = store.accepted();
         admitted();
         // With spare permits, the claim would skip the queue.
@@ -349,7 +350,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void pause_or_unverified_database_stops_only_sends() {
+    void pause_or_unverified_database_stops_sends_but_not_lookups() {
         Fence lost = store.newStartedSend();
         store.rows.expireLease(lost.jobId());
         long waiting = store.accepted();
@@ -386,7 +387,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void blocked_workflow_wakes_after_earlier_claim_finishes_refund() {
+    void waiting_workflow_wakes_when_previous_run_finishes_refund() {
         Fence replaced = store.newClaim();
         assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimResult.Status.BUSY);
         Instant leaseUntil = store.rows.job(replaced.jobId()).getLeaseUntil();
@@ -397,7 +398,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void workflow_without_permit_keeps_queue_position() {
+    void refund_keeps_its_queue_position_when_rate_limit_is_reached() {
         limit(ONE_IN_100_SECONDS);
         List<Long> jobs = accept("shop", "single", 3, false);
         admissions.admitDueWork().forEach(this::claim);
@@ -442,7 +443,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void reaching_payment_limit_admits_no_refund_twice() {
+    void no_refund_is_dispatched_twice_when_payment_reaches_concurrency_limit() {
         limit(100);
         long earlier = accept("shop", "earlier", 1, false).getFirst();
         accept("shop", "many", 20, false);
@@ -454,7 +455,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void busy_payment_does_not_block_other_payments() {
+    void payment_with_many_refunds_does_not_block_other_payments() {
         limit(100);
         List<Long> many = accept("shop", "many", 20, false);
         long other = accept("shop", "other", 1, false).getFirst();
@@ -481,7 +482,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void queue_scan_behind_busy_payment_is_bounded() {
+    void dispatcher_scans_only_part_of_one_payments_long_queue() {
         limit(100);
         accept("shop", "many", 250, false);
         long other = accept("shop", "other", 1, false).getFirst();
@@ -505,7 +506,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void one_single_refund_per_round_overtakes_bulk_refunds() {
+    void one_single_refund_overtakes_waiting_bulk_refunds_in_each_dispatch() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 4, true);
         timePasses();
@@ -519,7 +520,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void repeated_requests_use_no_rate_limit() {
+    void repeated_requests_do_not_count_toward_rate_limit() {
         RefundIntake intake = startingAtOnce(request -> {});
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
@@ -531,7 +532,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void stopping_instance_leaves_admitted_refund_to_others() {
+    void instance_that_shuts_down_leaves_dispatched_refund_to_other_instances() {
         long job = store.accepted();
         admitted();
 

@@ -73,7 +73,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void first_sends_wait_while_lookups_and_resends_continue() {
+    void open_breaker_blocks_new_refunds_but_allows_lookups_and_resends() {
         long waiting = store.accepted();
         Fence lost = store.newStartedSend();
         store.rows.expireLease(lost.jobId());
@@ -89,7 +89,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void a_new_refund_does_not_skip_the_queue() {
+    void new_refund_must_queue_while_breaker_is_open() {
         long job = store.accepted();
         send(job, UNREACHABLE);
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
@@ -183,7 +183,7 @@ class CircuitBreakerTest {
 
     @ParameterizedTest
     @CsvSource({"true, READY", "false, MANUAL_REVIEW"})
-    void open_breaker_does_not_use_up_retry_time(boolean wasOpen, RefundState state) {
+    void time_with_open_breaker_does_not_count_toward_retry_deadline(boolean wasOpen, RefundState state) {
         long job = store.accepted();
         send(job, UNREACHABLE);
         store.rows.advanceTime(job, "25 HOUR");
@@ -198,7 +198,7 @@ class CircuitBreakerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void probes_do_not_delay_review_of_blocked_refund(boolean isOtherMoneyReported) {
+    void blocked_refund_reaches_manual_review_on_time_despite_breaker_probes(boolean isOtherMoneyReported) {
         long job = store.accepted();
         if (isOtherMoneyReported) {
             List<String> payment = List.of(store.rows.paymentOf(job).getProviderPaymentId());
@@ -217,7 +217,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void stall_report_identifies_open_breaker() {
+    void open_breaker_is_reported_as_cause_of_stalled_refunds() {
         store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 MINUTE");
         open();
 

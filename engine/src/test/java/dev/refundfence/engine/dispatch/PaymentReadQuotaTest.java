@@ -21,7 +21,7 @@ class PaymentReadQuotaTest {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
     @Test
-    void payment_reads_wait_for_rate_limit_share() {
+    void fetching_payments_from_provider_respects_rate_limit() {
         try (StoreFixture store = StoreFixture.shared();
                 var oneSession = Databases.pool(store.login(), "read-quota", 1)) {
             var quota = new PaymentReadQuota(new Transactions(oneSession));

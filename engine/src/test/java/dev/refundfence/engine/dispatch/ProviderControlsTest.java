@@ -48,12 +48,12 @@ class ProviderControlsTest {
     }
 
     @Test
-    void provider_without_controls_sends_as_configured() {
+    void provider_uses_configured_settings_until_operator_changes_them() {
         assertThat(switches.get("nobody-switched")).isEqualTo(ProviderControl.untouched("nobody-switched"));
     }
 
     @Test
-    void pause_blocks_claims_until_resume() {
+    void pausing_provider_blocks_its_refunds_until_resumed() {
         long job = store.accepted();
         ProviderControl paused = switches.change(StoreFixture.LEDGER, PAUSE, ADA);
         assertThat(paused.sendsPaused()).isTrue();
@@ -75,7 +75,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void stale_resume_changes_nothing() {
+    void resume_meant_for_earlier_pause_changes_nothing() {
         ProviderControl seen = switches.change("ledger-six", PAUSE, ADA);
         ProviderControl again = switches.change("ledger-six", PAUSE, new AuditInfo("bob", "it pays twice"));
 
@@ -136,7 +136,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void automatic_pause_keeps_operators_reason() {
+    void automatic_pause_does_not_overwrite_reason_for_operators_pause() {
         assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))
                 .isTrue();
         assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))

@@ -24,7 +24,7 @@ class SkipQueueTest {
     private final Admissions admissions = StoreFixture.admissions(store.transactions, balances);
 
     @Test
-    void claim_skips_an_empty_queue() {
+    void refund_is_claimed_immediately_if_queue_is_empty() {
         admissions.admitDueWork();
         double before = balances.balanceOf(LEDGER);
 
@@ -37,7 +37,7 @@ class SkipQueueTest {
     }
 
     @Test
-    void claim_waits_behind_a_backlog() {
+    void refund_waits_its_turn_if_others_are_queued() {
         store.rows.execute("INSERT INTO provider_controls (provider, requests_per_second, changed_by, changed_at)"
                 + " VALUES ('ledger', 0.01, 'test', UTC_TIMESTAMP(6))");
         store.accepted();
@@ -50,7 +50,7 @@ class SkipQueueTest {
     }
 
     @Test
-    void claim_without_permits_queues_immediately() {
+    void refund_is_queued_when_rate_limit_is_reached() {
         admissions.admitDueWork();
         balances.add(LEDGER, -balances.balanceOf(LEDGER));
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
@@ -62,7 +62,7 @@ class SkipQueueTest {
     }
 
     @Test
-    void rejected_claim_takes_no_permits() {
+    void rejected_claim_does_not_count_toward_rate_limit() {
         admissions.admitDueWork();
         double before = balances.balanceOf(LEDGER);
         store.rows.pauseSends("maintenance");

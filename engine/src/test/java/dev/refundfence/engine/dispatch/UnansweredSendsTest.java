@@ -15,17 +15,17 @@ class UnansweredSendsTest {
     private final UnansweredSends sends = new UnansweredSends();
 
     @Test
-    void five_unanswered_payments_in_a_row_signal_outage() {
+    void five_consecutive_payments_without_provider_response_indicate_outage() {
         assertThat(unanswered("a", "b", "c", "d", "e")).containsExactly(false, false, false, false, true);
     }
 
     @Test
-    void same_payment_counts_once() {
+    void repeated_timeouts_for_one_payment_count_once() {
         assertThat(unanswered("a", "a", "b", "b", "c", "c", "d", "d")).containsOnly(false);
     }
 
     @Test
-    void any_response_resets_count() {
+    void any_provider_response_resets_timeout_count() {
         unanswered("a", "b", "c", "d");
         send("stripe", "e", DECLINED);
 
@@ -33,7 +33,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void unsent_request_or_other_provider_keeps_count() {
+    void unsent_request_or_other_providers_response_does_not_reset_timeout_count() {
         unanswered("a", "b", "c", "d");
 
         assertThat(send("stripe", "e", new ProviderOutcome.NotSent("unavailable")))
@@ -51,7 +51,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void late_response_from_before_outage_keeps_count() {
+    void late_response_to_request_before_outage_does_not_reset_timeout_count() {
         long slow = sends.begin();
         unanswered("a", "b", "c", "d");
         sends.completesRun("stripe", "slow", slow, DECLINED);
@@ -60,7 +60,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void calls_in_flight_signal_outage_only_once() {
+    void concurrent_calls_that_time_out_report_only_one_outage() {
         assertThat(timeOut(LongStream.generate(sends::begin).limit(20).toArray()))
                 .containsOnlyOnce(true);
     }

@@ -43,7 +43,7 @@ class CallResultTest {
     }
 
     @Test
-    void response_is_stored_once_as_proof() {
+    void providers_response_is_stored_once_as_confirmed_observation() {
         Fence fence = store.newStartedSend();
         assertThat(store.storeResponse(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
@@ -61,7 +61,7 @@ class CallResultTest {
     }
 
     @Test
-    void next_worker_uses_response_of_crashed_worker() {
+    void next_worker_uses_provider_response_that_crashed_worker_stored() {
         Fence crashed = store.newStartedSend();
         store.storeResponse(crashed, SEND, StoreFixture.succeeded(crashed));
         assertThat(store.callAndWrite(store.takeOver(crashed), RECONCILE, new NotFound("by key"))
@@ -82,7 +82,7 @@ class CallResultTest {
     }
 
     @Test
-    void response_finds_refund_by_key_after_database_restore() {
+    void providers_response_is_matched_to_refund_by_key_after_database_restore() {
         Fence other = store.newStartedSend();
         long restored = store.accepted();
         assertThat(store.calls.store(success(store.rows.key(restored), Rows.withUnknownClaimId(other))))

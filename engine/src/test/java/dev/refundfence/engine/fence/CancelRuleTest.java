@@ -118,7 +118,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_cancel_if_only_the_resend_was_stopped() {
+    void rejects_cancel_if_resend_was_blocked_but_first_send_may_have_paid() {
         send(new Unknown("timeout"));
         lookUpAndFindNothing();
         lookUpAndFindNothing();
@@ -142,7 +142,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_cancel_until_webhook_is_evaluated() {
+    void rejects_cancel_while_webhook_is_unprocessed() {
         store.storeWebhook(job, ProviderEvent.CHANGED, false);
 
         assertRejects(CancellationResult.InProgress.class);

@@ -47,7 +47,7 @@ class ChangedVerdictTest {
         "PAID_ANOTHER_WAY, PAID_ANOTHER_WAY",
         "MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void only_step_matching_the_decision_writes(Verdict verdict, RefundState state) {
+    void workflow_step_changes_refund_only_if_it_matches_current_decision(Verdict verdict, RefundState state) {
         Fence fence = claimThatCallsFor(verdict);
 
         assertOtherStepsWriteNothing(fence, verdict);

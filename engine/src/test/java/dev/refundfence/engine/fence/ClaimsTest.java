@@ -62,7 +62,7 @@ class ClaimsTest {
     }
 
     @Test
-    void repeated_claim_returns_the_same_fence() {
+    void repeating_claim_returns_same_attempt_number() {
         Fence first = store.newClaim();
         assertThat(store.claims
                         .claim(store.rows.key(first.jobId()), first.claimId(), UNLIMITED)
@@ -72,7 +72,7 @@ class ClaimsTest {
     }
 
     @Test
-    void repeated_takeover_is_still_a_lookup() {
+    void repeated_takeover_still_requires_checking_with_provider_first() {
         Fence taken = store.takeOver(store.newClaim());
         ClaimResult again = store.claim(taken.jobId(), taken.claimId());
         assertThat(again.fence()).isEqualTo(taken);
@@ -95,7 +95,7 @@ class ClaimsTest {
     }
 
     @Test
-    void takeover_always_starts_with_a_lookup() {
+    void worker_taking_over_refund_always_checks_with_provider_first() {
         Fence lost = store.newClaim();
         store.rows.expireLease(lost.jobId());
         ClaimResult taken = store.claim(lost.jobId());
@@ -116,7 +116,7 @@ class ClaimsTest {
     }
 
     @Test
-    void worker_for_another_account_cannot_claim_refund() {
+    void worker_with_different_provider_account_cannot_claim_refund() {
         Claims other = new Claims(
                 store.transactions,
                 new Claims.Holder("worker-2", any -> Duration.ofSeconds(30)),

@@ -37,7 +37,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void unconfirmed_return_schedules_lookup_without_reopening_refund() {
+    void unverified_webhook_about_returned_refund_only_schedules_lookup() {
         long job = store.closedAsSucceeded().jobId();
 
         store.storeWebhook(job, failure("pr-" + job), false);
@@ -49,7 +49,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void concurrent_return_webhooks_restore_the_balance_once() {
+    void concurrent_webhooks_about_returned_refund_restore_balance_once() {
         long job = store.closedAsSucceeded().jobId();
 
         Concurrently.run(Collections.nCopies(12, () -> store.returned(job)));
@@ -63,7 +63,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void success_webhook_after_return_changes_nothing() {
+    void success_webhook_is_ignored_after_bank_returned_refund() {
         long job = store.returned(store.closedAsSucceeded().jobId());
 
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
@@ -73,7 +73,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void proven_success_after_failure_opens_a_case() {
+    void failed_refund_needs_review_if_provider_later_confirms_success() {
         long job = store.closedAsFailed().jobId();
 
         store.storeWebhook(job, new Succeeded("pr-" + job), false);
@@ -104,7 +104,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void success_webhook_does_not_change_rejected_requests_response() {
+    void rejected_request_stays_rejected_after_success_webhook() {
         ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
         IntakeResult rejected = store.refundIntake.accept(tooMuch);
         long job = store.rows.jobId(tooMuch.key());
@@ -116,7 +116,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void refund_paid_twice_needs_both_payouts_returned() {
+    void refund_paid_twice_is_returned_only_when_both_payouts_are_returned() {
         long job = store.closedAsSucceeded().jobId();
         store.storeWebhook(job, new Succeeded("second-" + job), true);
         assertThat(cases(job)).containsExactly("paid_twice");

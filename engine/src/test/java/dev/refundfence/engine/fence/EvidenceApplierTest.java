@@ -105,14 +105,14 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void reopened_review_is_logged_and_clears_its_reason() {
+    void refund_leaving_manual_review_is_logged_and_loses_review_reason() {
         long job = store.reopened(store.inReview().jobId());
         assertThat(store.rows.causes(job)).endsWith("review", "reopened");
         assertThat(store.rows.job(job).getReviewReason()).isNull();
     }
 
     @Test
-    void webhook_replaces_due_send_with_a_lookup() {
+    void webhook_makes_worker_check_with_provider_instead_of_sending() {
         long job = store.accepted();
         Instant due = store.rows.job(job).getNextRunAt();
         store.storeWebhook(job, ProviderEvent.CHANGED, false);
@@ -142,7 +142,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void only_unconfirmed_webhook_waits_for_retry_after() {
+    void only_webhook_that_needs_lookup_waits_for_providers_retry_delay() {
         Fence fence = store.takeOver(store.newStartedSend());
         long job = fence.jobId();
         store.callAndWrite(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));

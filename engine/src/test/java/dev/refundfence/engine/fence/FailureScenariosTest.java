@@ -178,7 +178,7 @@ class FailureScenariosTest {
 
     /** MySQL commits the final write, but the response to the COMMIT is lost. */
     @Test
-    void lost_commit_ack_does_not_cause_second_send() {
+    void lost_commit_acknowledgement_does_not_send_refund_twice() {
         Fence fence = store.newClaim();
         old.send(fence);
         database.loseNextResponseTo("commit");
@@ -193,7 +193,7 @@ class FailureScenariosTest {
 
     /** The response to the claim's COMMIT is lost, so the worker repeats the claim with the same claim ID. */
     @Test
-    void claim_with_lost_commit_ack_can_be_repeated() {
+    void claim_can_be_repeated_if_commit_acknowledgement_is_lost() {
         long job = store.accepted();
         UUID claimId = UUID.randomUUID();
         database.loseNextResponseTo("commit");
@@ -210,7 +210,7 @@ class FailureScenariosTest {
 
     /** The response to begin-call's COMMIT is lost, so the worker cannot know whether its call was recorded. */
     @Test
-    void unconfirmed_begin_call_leads_to_lookup_not_send() {
+    void worker_checks_with_provider_if_unsure_whether_call_was_recorded() {
         Fence first = store.newClaim();
         database.loseNextResponseTo("commit");
         assertThatThrownBy(() -> old.send(first)).isInstanceOf(CommitUnknownException.class);

@@ -77,7 +77,7 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void current_fence_matches_after_its_lease_expires(Statement statement) {
+    void current_worker_can_update_refund_after_its_lease_expires(Statement statement) {
         Fence fence = store.newClaim();
         store.rows.expireLease(fence.jobId());
 
@@ -129,7 +129,7 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BEGIN_CALL", "STOP_CALL"})
-    void started_call_cannot_be_restarted_or_stopped(Statement statement) {
+    void provider_call_can_start_only_once(Statement statement) {
         assertThat(statement.matches(store.newStartedSend())).isFalse();
     }
 
@@ -141,7 +141,7 @@ class FenceStatementsTest {
     }
 
     @Test
-    void claim_does_not_match_a_running_refund() {
+    void running_refund_cannot_be_claimed() {
         assertThat(claims(store.newClaim().jobId(), 2)).isFalse();
     }
 
@@ -155,7 +155,7 @@ class FenceStatementsTest {
     }
 
     @Test
-    void rejected_write_records_no_payout() {
+    void rejected_update_does_not_record_refund_as_paid() {
         Fence fence = store.newStartedSend();
 
         WriteResult result = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {

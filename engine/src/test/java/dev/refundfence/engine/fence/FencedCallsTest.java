@@ -69,14 +69,14 @@ class FencedCallsTest {
     }
 
     @Test
-    void claim_allows_only_one_call() {
+    void each_claim_allows_only_one_provider_call() {
         Fence fence = store.newClaim();
         assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
         assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginCallResult.AlreadySent());
     }
 
     @Test
-    void concurrent_activity_copies_start_only_one_call() {
+    void duplicate_activities_running_concurrently_call_provider_once() {
         Fence fence = store.newClaim();
         List<BeginCallResult> results = Concurrently.run(IntStream.range(0, 12)
                 .mapToObj(i -> Concurrently.call(() -> store.begin(fence, NextAction.SEND)))
@@ -103,7 +103,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void claim_for_lookup_cannot_start_a_send() {
+    void refund_claimed_for_lookup_cannot_be_sent() {
         Fence taken = store.takeOver(store.newClaim());
         assertThatThrownBy(() -> store.begin(taken, NextAction.SEND)).isInstanceOf(IllegalStateException.class);
         assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
@@ -119,7 +119,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void worker_for_another_account_cannot_call_provider() {
+    void worker_with_different_provider_account_cannot_call_provider() {
         FencedCalls other = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.newClaim();
@@ -172,14 +172,14 @@ class FencedCallsTest {
     }
 
     @Test
-    void key_age_is_ignored_if_nothing_reached_provider() {
+    void old_idempotency_key_is_allowed_if_nothing_reached_provider() {
         Fence again = resending(new NotSent("connection refused"));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 30 DAY");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
     }
 
     @Test
-    void call_is_blocked_if_lease_is_too_short() {
+    void provider_call_is_blocked_if_lease_would_expire_during_it() {
         Fence fence = store.newClaim();
         store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
         assertThat(store.begin(fence, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.STALLED));
@@ -191,7 +191,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void only_first_outcome_of_started_call_is_stored() {
+    void only_first_outcome_of_provider_call_is_stored() {
         Fence fence = store.newClaim();
         store.storeResultWithoutResponse(fence, new NotSent("rejected"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
@@ -202,7 +202,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void slow_payment_read_does_not_stop_the_send() {
+    void refund_is_sent_even_if_fetching_payment_is_slow() {
         FencedCalls calls = readingCalls(FencedCalls.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.newClaim();
         store.rows.advanceTime(fence.jobId(), "18 SECOND");
@@ -212,7 +212,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void send_needs_a_payment_read() {
+    void payment_must_be_fetched_from_provider_before_sending_refund() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
 
         assertThat(calls.begin(store.newClaim(), NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
@@ -220,7 +220,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void payment_read_needs_current_claim_and_provider_support() {
+    void payment_is_fetched_only_with_current_claim_and_provider_support() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
         Fence fence = store.newClaim();
         assertThat(calls.prepareRead(fence)).isNotNull();
@@ -250,7 +250,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void payment_change_during_the_read_causes_another_read() {
+    void payment_is_fetched_again_if_it_changes_while_being_fetched() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
         Fence fence = store.newClaim();
         long job = fence.jobId();
@@ -271,7 +271,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void dashboard_refund_during_the_read_stops_the_send() {
+    void dashboard_refund_made_while_fetching_payment_blocks_our_refund() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
         Fence fence = store.newClaim();
         FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
@@ -291,7 +291,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void call_is_blocked_if_started_too_late() {
+    void provider_call_is_blocked_if_started_too_long_after_claim() {
         FencedCalls prompt = new FencedCalls(
                 store.transactions, StoreFixture::contract, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.newClaim();
@@ -324,7 +324,7 @@ class FencedCallsTest {
 
     @ParameterizedTest
     @CsvSource({"false, begun", "true, look_up_first"})
-    void lookup_is_skipped_only_if_success_is_proven(boolean proof, String expected) {
+    void lookup_is_skipped_only_if_provider_already_confirmed_success(boolean proof, String expected) {
         Fence fence = store.takeOver(store.newStartedSend());
         store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), proof);
         assertThat(ResultCode.of(store.begin(fence, NextAction.RECONCILE))).isEqualTo(expected);

@@ -144,7 +144,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void ended_claim_cannot_write_again() {
+    void worker_can_write_only_one_result_per_claim() {
         Fence fence = store.newStartedSend();
         store.writes.write(fence);
         assertThat(Write.COMPLETE.by(fence).result()).isEqualTo(ALREADY_APPLIED);
@@ -165,7 +165,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void complete_commits_state_balance_and_event_together() {
+    void completing_refund_commits_state_balance_and_event_together() {
         Fence fence = store.newStartedSend();
         WriteResult applied = Write.COMPLETE.by(fence);
         long job = fence.jobId();
@@ -179,7 +179,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void complete_rolls_back_if_last_statement_fails() {
+    void completing_refund_rolls_back_if_last_statement_fails() {
         try (StoreFixture own = StoreFixture.on(store.server)) {
             Fence fence = own.newStartedSend();
             long job = fence.jobId();
@@ -195,7 +195,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void complete_recomputes_balance_if_reservation_is_missing() {
+    void completing_refund_recomputes_balance_if_reservation_is_missing() {
         Fence fence = store.newStartedSend();
         store.rows.execute("UPDATE payments SET reserved_minor = 0 WHERE payment_id = '"
                 + store.rows.job(fence.jobId()).getPaymentId() + "'");
@@ -207,7 +207,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void fail_releases_the_reserved_amount() {
+    void failing_refund_releases_its_reserved_amount() {
         Fence fence = store.newStartedSend();
         WriteResult applied = Write.FAIL.by(fence);
         assertThat(applied.refund().reason()).isEqualTo("card_gone");
@@ -237,7 +237,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void started_send_overrides_earlier_stop_of_same_claim() {
+    void refund_counts_as_sent_even_if_duplicate_activity_was_blocked() {
         Fence fence = store.newClaim();
         assertThat(store.calls.begin(fence, SEND, PaymentRead.NOT_READ, 0, send -> null))
                 .isInstanceOf(Rejected.class);
@@ -258,7 +258,7 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @CsvSource({"PT10M, PT10M", "P999999999999D, PT1H"})
-    void unsent_request_is_retried_after_retry_after_delay(Duration retryAfter, Duration expectedDelay) {
+    void unsent_request_is_retried_after_requested_delay(Duration retryAfter, Duration expectedDelay) {
         Fence fence = store.newStartedSend();
         store.storeResultWithoutResponse(fence, new NotSent("rate_limited", retryAfter));
         RefundStatus refund = store.writes.write(fence).refund();

@@ -89,7 +89,7 @@ class HoldsTest {
     }
 
     @Test
-    void callers_dispute_flag_sets_and_lifts_hold() {
+    void caller_can_hold_and_release_refund_by_flagging_dispute() {
         store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
@@ -116,7 +116,7 @@ class HoldsTest {
     /** The refund is for 15.00 of 100.00. */
     @ParameterizedTest
     @CsvSource({"749, begun", "750, possible_duplicate", "9999, exceeds_refundable"})
-    void partial_chargeback_counts_as_external_money(long lostMinor, String result) {
+    void partial_chargeback_is_treated_like_dashboard_refund(long lostMinor, String result) {
         Reports.dispute(store, payment, OPEN, lostMinor);
         Reports.dispute(store, payment, LOST, lostMinor);
 
@@ -125,7 +125,7 @@ class HoldsTest {
     }
 
     @Test
-    void full_chargeback_with_two_requesters_opens_no_case() {
+    void full_chargeback_needs_no_review_when_two_parties_requested_refunds() {
         ValidRefundRequest atDesk = StoreFixture.request(payment, 500);
         store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         Reports.dispute(store, payment, LOST, 10_000);
@@ -141,7 +141,7 @@ class HoldsTest {
 
     @ParameterizedTest
     @EnumSource
-    void pause_reason_text_does_not_affect_the_decision(StopReason words) {
+    void pause_only_delays_refund_whatever_reason_operator_enters(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
                 .change(
@@ -158,7 +158,7 @@ class HoldsTest {
     }
 
     @Test
-    void dispute_does_not_hold_or_finish_sent_refund() {
+    void dispute_does_not_affect_refund_that_was_already_sent() {
         Fence first = store.claimed(job);
         store.begin(first, NextAction.SEND);
         store.write(
@@ -209,7 +209,7 @@ class HoldsTest {
     }
 
     @Test
-    void holding_many_refunds_reads_payment_records_once() {
+    void dispute_loads_payment_once_when_holding_many_refunds() {
         assertThat(rowsReadToHold(40)).isLessThan(5 * rowsReadToHold(10));
     }
 

@@ -80,7 +80,7 @@ class ScriptTest {
 
     // Random scripts rarely reach the next three scenarios.
     @Test
-    void confirming_pending_refund_as_paid_opens_a_case() {
+    void pending_refund_marked_paid_by_operators_is_flagged_for_review() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         var refund = new ScriptedRefund(store);
         play(
@@ -101,7 +101,7 @@ class ScriptTest {
     }
 
     @Test
-    void failed_refund_confirmed_as_paid_can_be_returned() {
+    void bank_can_return_failed_refund_that_operators_marked_paid() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),
@@ -116,7 +116,7 @@ class ScriptTest {
     }
 
     @Test
-    void retry_after_still_applies_after_early_claim() {
+    void providers_retry_delay_still_applies_if_refund_is_claimed_early() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),

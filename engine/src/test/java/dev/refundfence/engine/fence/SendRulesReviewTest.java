@@ -37,7 +37,7 @@ class SendRulesReviewTest {
     private final long job = store.accepted(payment);
 
     @Test
-    void review_ends_when_the_external_refund_fails() {
+    void refund_leaves_review_when_duplicate_dashboard_refund_fails() {
         for (int round = 0; round < 3; round++) {
             String dashboardRefund = Reports.dashboardRefund(store, payment, 1_500);
             assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
@@ -50,7 +50,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void review_stays_while_enough_external_money_remains() {
+    void refund_stays_in_review_while_dashboard_refund_could_duplicate_it() {
         String first = Reports.dashboardRefund(store, payment, 1_500);
         Reports.dashboardRefund(store, payment, 750);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
@@ -61,7 +61,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void review_ends_when_the_other_requester_cancels() {
+    void refund_leaves_review_when_its_possible_duplicate_is_cancelled() {
         ValidRefundRequest atDesk = StoreFixture.request(payment, 1_500);
         store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
@@ -72,7 +72,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void no_review_starts_if_cause_is_already_gone() {
+    void refund_skips_review_if_duplicate_dashboard_refund_already_failed() {
         String dashboardRefund = Reports.dashboardRefund(store, payment, 1_500);
         Fence fence = store.claimed(job);
         assertThat(store.begin(fence, SEND)).satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
@@ -83,7 +83,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void review_stays_while_proposal_awaits_approval() {
+    void refund_stays_in_review_while_operators_decision_awaits_approval() {
         String dashboardRefund = Reports.dashboardRefund(store, payment, 1_500);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
         long proposal = propose(Resolution.CONFIRM_NOTHING_MOVED);
@@ -96,7 +96,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void unapproved_proposal_stops_the_send() {
+    void refund_is_not_sent_while_operators_decision_is_unapproved() {
         store.moveToReview(store.claimed(job));
         propose(Resolution.CONFIRM_NOTHING_MOVED);
         store.reopened(job);
@@ -110,7 +110,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void both_owed_decision_allows_the_send() {
+    void possible_duplicate_is_sent_once_operators_confirm_both_are_owed() {
         Reports.dashboardRefund(store, payment, 1_500);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
 
@@ -120,7 +120,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void both_owed_does_not_cover_later_external_refunds() {
+    void allowing_possible_duplicate_does_not_cover_later_dashboard_refunds() {
         Reports.dashboardRefund(store, payment, 1_500);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
         store.decide(store.proposal(job, Resolution.BOTH_OWED, Details.NONE));
@@ -131,7 +131,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void send_again_does_not_bypass_duplicate_check() {
+    void operators_resend_does_not_bypass_duplicate_check() {
         store.moveToReview(store.claimed(job));
         Reports.dashboardRefund(store, payment, 1_500);
 

@@ -77,7 +77,7 @@ class TopUpTest {
     private final LowBalances balances = new LowBalances(store.transactions);
 
     @Test
-    void top_up_releases_each_waiting_refund_once() {
+    void adding_funds_retries_each_waiting_refund_once() {
         List<Long> jobs = List.of(waiting(NO_MONEY), waiting(NO_MONEY), waiting(failed("pr-1")));
         assertThat(balances.list())
                 .extracting(LowBalance::refunds, LowBalance::missingMinor)
@@ -98,7 +98,7 @@ class TopUpTest {
     }
 
     @Test
-    void missing_total_includes_refunds_beyond_the_count_limit() {
+    void missing_funds_total_includes_all_waiting_refunds_however_many() {
         store.queueCopiesOf(store.accepted(), WaitingRefunds.MAX_PER_GROUP);
         store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
 
@@ -108,7 +108,7 @@ class TopUpTest {
     }
 
     @Test
-    void released_refund_queues_like_a_first_send() {
+    void refund_retried_after_adding_funds_queues_like_new_refund() {
         long job = waiting(failed("pr-1"));
 
         release();
@@ -117,7 +117,7 @@ class TopUpTest {
     }
 
     @Test
-    void top_up_triggers_lookup_of_queued_refund() {
+    void adding_funds_triggers_lookup_of_refund_queued_at_provider() {
         long job = waiting(new Pending("pr-1", "queued", true));
         topUp();
 
@@ -132,7 +132,7 @@ class TopUpTest {
     }
 
     @Test
-    void refund_with_waiting_proposal_is_not_released() {
+    void adding_funds_does_not_retry_refund_that_operator_proposed_to_end() {
         long job = waiting(failed("pr-1"));
         assertThat(store.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
@@ -145,7 +145,7 @@ class TopUpTest {
     }
 
     @Test
-    void old_keys_failure_does_not_decide_new_send() {
+    void failure_under_old_idempotency_key_does_not_fail_new_attempt() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         release();
@@ -163,7 +163,7 @@ class TopUpTest {
     }
 
     @Test
-    void late_reports_for_old_key_keep_new_key() {
+    void late_results_for_old_idempotency_key_do_not_invalidate_new_key() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -187,7 +187,7 @@ class TopUpTest {
     }
 
     @Test
-    void old_keys_settlement_line_does_not_affect_new_payout() {
+    void earlier_failure_in_settlement_file_does_not_affect_successful_retry() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         release();
@@ -203,7 +203,7 @@ class TopUpTest {
     }
 
     @Test
-    void key_is_renewed_only_after_replayed_decline() {
+    void idempotency_key_is_replaced_only_after_provider_repeats_its_decline() {
         long job = waiting(NO_MONEY);
         String first = key(job);
         release();
@@ -217,7 +217,7 @@ class TopUpTest {
     }
 
     @Test
-    void replayed_decline_marks_earlier_send_as_declined() {
+    void decline_repeated_by_provider_also_resolves_earlier_unanswered_request() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -232,7 +232,7 @@ class TopUpTest {
     }
 
     @Test
-    void key_is_kept_while_later_send_has_no_response() {
+    void idempotency_key_is_kept_while_later_request_has_no_response() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -249,7 +249,7 @@ class TopUpTest {
     }
 
     @Test
-    void replayed_decline_ignores_sends_with_earlier_key() {
+    void decline_repeated_by_provider_does_not_resolve_requests_with_older_key() {
         long job = store.accepted();
         Fence stalled = stalledSend(job);
         call(job, SEND, failed("pr-1"));
@@ -261,7 +261,7 @@ class TopUpTest {
     }
 
     @Test
-    void key_is_kept_while_webhook_reports_a_payout() {
+    void idempotency_key_is_kept_while_webhook_reports_refund_under_it() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-2"), false);
@@ -275,7 +275,7 @@ class TopUpTest {
 
     @ParameterizedTest
     @CsvSource({"1500, true", "1500, false", "1000, true"})
-    void top_up_does_not_duplicate_a_dashboard_refund(long replacedMinor, boolean wasDeclined) {
+    void adding_funds_does_not_send_refund_already_made_in_dashboard(long replacedMinor, boolean wasDeclined) {
         long job = waiting(wasDeclined ? NO_MONEY : failed("pr-1"));
         Reports.dashboardRefund(store, store.rows.job(job).getPaymentId(), replacedMinor);
         release();

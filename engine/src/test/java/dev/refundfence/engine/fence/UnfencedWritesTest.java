@@ -40,7 +40,7 @@ class UnfencedWritesTest {
     }
 
     @Test
-    void stale_copy_cannot_change_refund_state() {
+    void refund_state_cannot_be_changed_based_on_outdated_row() {
         assertRejected(store.accepted(), stale -> {
                     cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
                     cancel(stale);
@@ -49,7 +49,7 @@ class UnfencedWritesTest {
     }
 
     @Test
-    void stale_copy_cannot_schedule_a_wake_up() {
+    void refund_cannot_be_rescheduled_based_on_outdated_row() {
         assertRejected(store.accepted(), stale -> {
                     cancel(LockedRefund.lock(stale.sql, stale.row.getId()));
                     stale.row.setWakeAt(stale.now().plusSeconds(60));
@@ -69,7 +69,7 @@ class UnfencedWritesTest {
     }
 
     @Test
-    void copy_of_the_row_cannot_store_itself() {
+    void loaded_refund_record_cannot_be_saved_directly() {
         assertRejected(store.newClaim().jobId(), refund -> {
                     var copy = refund.row();
                     copy.setAttempt(9L);

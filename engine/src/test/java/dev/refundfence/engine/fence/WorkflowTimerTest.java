@@ -43,7 +43,7 @@ class WorkflowTimerTest {
     }
 
     @Test
-    void early_claim_does_not_change_due_time() {
+    void claiming_refund_early_does_not_change_its_due_time() {
         long job = rescheduledBy(AN_HOUR).jobId();
         Instant dueAt = store.rows.job(job).getDueAt();
 

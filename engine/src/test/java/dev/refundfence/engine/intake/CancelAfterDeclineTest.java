@@ -50,7 +50,7 @@ class CancelAfterDeclineTest {
     }
 
     @Test
-    void reported_payout_blocks_cancel() {
+    void declined_refund_cannot_be_cancelled_if_provider_reports_it_paid() {
         reportWithoutLookup(new ProviderOutcome.Succeeded("pr-1"));
         store.rows.execute("DELETE FROM unread_evidence");
 

@@ -137,7 +137,7 @@ class CancellationsTest {
     }
 
     @Test
-    void workflow_cancel_is_audited_once() {
+    void cancelling_through_workflow_is_audited_once() {
         long job = store.accepted();
 
         assertThat(store.cancels.cancelFromWorkflow(key(job))).isInstanceOf(Cancelled.class);
@@ -149,7 +149,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_from_workflow_schedules_no_signal() {
+    void workflow_is_not_signalled_about_its_own_cancellation() {
         long job = store.accepted();
 
         store.cancels.cancelFromWorkflow(key(job));
@@ -158,7 +158,7 @@ class CancellationsTest {
     }
 
     @Test
-    void workflow_cancel_is_too_late_after_a_send() {
+    void workflow_cannot_cancel_refund_after_it_was_sent() {
         long sending = store.newStartedSend().jobId();
         long paid = store.closedAsSucceeded().jobId();
         RefundJobsRecord before = store.rows.job(sending);

@@ -58,7 +58,7 @@ class DailyLimitsTest {
     }
 
     @Test
-    void oversized_bulk_refund_may_use_whole_limit() {
+    void bulk_refund_above_90_percent_of_limit_may_use_whole_limit() {
         assertThat(submit(bulk(1_001))).isEqualTo("daily_limit_exceeded");
         assertThat(submit(bulk(901))).isEqualTo("Accepted");
     }

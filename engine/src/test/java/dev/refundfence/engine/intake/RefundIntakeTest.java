@@ -109,7 +109,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void event_for_excessive_amount_includes_refundable_balance() {
+    void rejection_event_for_excessive_amount_includes_refundable_balance() {
         ValidRefundRequest request = StoreFixture.request("k-cent", store.payment(6_200, "EUR"), eur(6_201));
 
         store.refundIntake.accept(request);
@@ -185,7 +185,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void open_chargeback_does_not_count_against_new_refund() {
+    void open_dispute_does_not_cause_new_refund_to_be_rejected() {
         String payment = store.payment();
         var at = store.payments
                 .find(StoreFixture.SHOP, payment)

@@ -44,7 +44,7 @@ class RejectedRequestsTest {
     private final String otherCaller = UUID.randomUUID().toString();
 
     @Test
-    void latest_rejection_is_listed_until_accepted() {
+    void latest_rejection_is_listed_until_request_is_accepted() {
         reject(UNKNOWN);
         reject(MISMATCH);
         rejected.deleteResolved();
@@ -68,7 +68,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void dismissal_cancels_key_and_is_audited_once() {
+    void dismissing_rejected_request_cancels_its_key_and_is_audited_once() {
         assertThat(dismiss()).as("a key that was never rejected").isFalse();
         reject(UNKNOWN);
 
@@ -82,7 +82,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void dismissal_does_not_cancel_concurrently_accepted_refund() {
+    void dismissing_rejected_request_does_not_cancel_concurrently_accepted_refund() {
         reject(UNKNOWN);
 
         try (var accept = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.refundIntake.accept(request))) {
@@ -98,7 +98,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void flood_of_one_error_does_not_hide_other_errors() {
+    void many_rejections_with_same_error_do_not_hide_other_errors() {
         for (int i = 0; i < RejectedRequests.MAX_PER_CODE + 10; i++) {
             rejectForOtherCaller("key-" + i, "order-" + i, UNKNOWN);
         }
@@ -116,7 +116,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void flood_for_one_payment_leaves_room_for_other_payments() {
+    void many_rejections_for_one_payment_do_not_hide_other_payments() {
         for (int i = 0; i < RejectedRequests.MAX_PER_PAYMENT + 10; i++) {
             rejectForOtherCaller("retry-" + i, "looping", UNKNOWN);
         }

@@ -38,7 +38,7 @@ class TombstonesTest {
     }
 
     @Test
-    void repeated_cancel_and_request_change_nothing() {
+    void repeating_cancellation_or_refund_request_changes_nothing() {
         cancel();
         assertThat(cancel()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
         accept();
@@ -51,7 +51,7 @@ class TombstonesTest {
     }
 
     @Test
-    void fast_path_does_not_accept_a_cancelled_key() {
+    void refund_request_with_already_cancelled_key_is_not_accepted() {
         cancel();
 
         assertThat(store.refundIntake.tryToAccept(request, sql -> {})).isNull();
@@ -59,7 +59,7 @@ class TombstonesTest {
     }
 
     @Test
-    void operator_cancel_of_unknown_key_does_not_block_it() {
+    void operator_cancelling_unknown_key_does_not_block_later_request() {
         assertThat(store.cancels.cancelAsOperator(request.key(), "ann"))
                 .isInstanceOf(CancellationResult.NotFound.class);
 
@@ -67,7 +67,7 @@ class TombstonesTest {
     }
 
     @Test
-    void request_waits_for_an_uncommitted_cancel() {
+    void refund_request_waits_for_concurrent_cancellation_to_commit() {
         try (var cancel = Paused.at(PausePoint.BEFORE_COMMIT, this::cancel)) {
             CompletableFuture<IntakeResult> late = startAndAwaitKeyLock(this::accept);
 
@@ -78,7 +78,7 @@ class TombstonesTest {
     }
 
     @Test
-    void cancel_waits_for_an_uncommitted_request() {
+    void cancellation_waits_for_concurrent_refund_request_to_commit() {
         try (var accept = Paused.at(PausePoint.BEFORE_COMMIT, this::accept)) {
             CompletableFuture<CancellationResult> late = startAndAwaitKeyLock(this::cancel);
 

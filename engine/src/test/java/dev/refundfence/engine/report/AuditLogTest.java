@@ -198,14 +198,14 @@ class AuditLogTest {
     }
 
     @Test
-    void confirmation_entry_shows_amount_and_evidence() {
+    void entry_for_manually_confirmed_refund_shows_amount_and_evidence() {
         Entry proposal = log.page(ALL, null, 100).getLast();
         assertThat(proposal.amount()).isEqualTo(new Money(1_400, "EUR"));
         assertThat(proposal.evidence()).isEqualTo("the dashboard");
     }
 
     @Test
-    void payment_decision_shows_payment_and_amount() {
+    void entry_for_decision_about_payment_shows_payment_and_amount() {
         assertThat(log.page(new Filter(null, "reject_resolution", null, null, null), null, 100))
                 .extracting(Entry::caller, Entry::operationKey, Entry::paymentId, Entry::amount)
                 .contains(tuple("shop", null, transferredFrom, new Money(700, "EUR")));
@@ -220,7 +220,7 @@ class AuditLogTest {
     }
 
     @Test
-    void application_cannot_rewrite_an_action() {
+    void application_cannot_modify_audit_entries() {
         assertThatThrownBy(() -> store.rows.execute("UPDATE operator_actions SET operator = 'x'"))
                 .hasMessageContaining("denied");
         assertThatThrownBy(() -> store.rows.execute("DELETE FROM operator_actions"))

@@ -29,20 +29,20 @@ class AwaitedRefundsTest {
     private final AwaitedRefunds answers = new AwaitedRefunds(store.transactions, () -> whyCannotSend);
 
     @Test
-    void waits_for_queued_or_in_flight_refund() {
+    void caller_waits_while_refund_is_queued_or_in_flight() {
         assertThat(isOver(store.accepted())).isFalse();
         assertThat(isOver(store.newStartedSend().jobId())).isFalse();
     }
 
     @Test
-    void outcome_or_review_ends_wait() {
+    void caller_stops_waiting_when_refund_finishes_or_needs_review() {
         assertThat(isOver(store.closedAsSucceeded().jobId())).isTrue();
         assertThat(isOver(store.closedAsFailed().jobId())).isTrue();
         assertThat(isOver(store.inReview().jobId())).isTrue();
     }
 
     @Test
-    void waits_after_lost_response_until_provider_id_known() {
+    void caller_waits_after_lost_response_until_provider_refund_id_is_known() {
         long refund = store.accepted();
         change(refund, "next_action = 'reconcile', next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
         assertThat(isOver(refund)).isFalse();
@@ -52,7 +52,7 @@ class AwaitedRefundsTest {
     }
 
     @Test
-    void does_not_wait_for_held_or_postponed_send() {
+    void caller_does_not_wait_for_held_or_postponed_refund() {
         long refund = store.accepted();
         store.rows.changeTime(refund, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 5 MINUTE");
         assertThat(isOver(refund)).isFalse();
@@ -70,7 +70,7 @@ class AwaitedRefundsTest {
                 "sends_paused = TRUE, pause_reason = 'a test'",
                 "breaker_opened_at = UTC_TIMESTAMP(6), breaker_probe_at = UTC_TIMESTAMP(6)"
             })
-    void stopped_provider_waits_only_for_calls_in_flight(String stop) {
+    void caller_waits_only_for_refunds_in_flight_while_provider_is_paused(String stop) {
         long queued = store.accepted();
         long inFlight = store.newStartedSend().jobId();
         store.asOwner("INSERT IGNORE INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
@@ -84,7 +84,7 @@ class AwaitedRefundsTest {
     }
 
     @Test
-    void non_sending_instance_waits_only_for_active_calls() {
+    void caller_waits_only_for_refunds_in_flight_while_temporal_is_unreachable() {
         long queued = store.accepted();
         long inFlight = store.newStartedSend().jobId();
 

@@ -36,7 +36,7 @@ class ConsistencyCheckTest {
     private final ConsistencyCheck books = new ConsistencyCheck(store.transactions);
 
     @Test
-    void open_and_finished_refunds_show_no_differences() {
+    void finds_no_inconsistency_in_normal_open_and_finished_refunds() {
         completed();
         store.accepted();
         Fence failed = store.rejected();
@@ -45,7 +45,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void concurrent_writes_cause_no_false_difference() {
+    void concurrent_writes_are_not_reported_as_inconsistency() {
         CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
             for (int i = 0; i < 10; i++) {
                 completed();
@@ -71,7 +71,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_false_excess_and_refund_without_payment() {
+    void reports_wrongly_recorded_overpayment_and_refund_without_payment() {
         String payment = store.payment();
         store.accepted(payment);
         store.asOwner("UPDATE payments SET excess_minor = 7, caller = 'lost' WHERE payment_id = '" + payment + "'");
@@ -84,7 +84,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_recorded_amount_that_differs_from_success() {
+    void reports_recorded_amount_that_differs_from_amount_provider_refunded() {
         Fence fence = completed();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         store.asOwner("UPDATE outflows SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
@@ -96,7 +96,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_outflow_with_missing_refund() {
+    void reports_payout_record_that_points_to_missing_refund() {
         long job = completed().jobId();
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id = " + job);
 
@@ -108,7 +108,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void open_case_is_not_reported_as_difference() {
+    void discrepancy_already_under_review_is_not_reported_as_inconsistency() {
         long job = store.closedAsFailed().jobId();
         int before = books.countOpenCases();
 
@@ -119,7 +119,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_outdated_case_even_if_count_matches() {
+    void reports_outdated_review_item_even_if_item_count_is_right() {
         long job = store.closedAsFailed().jobId();
         String payment = store.rows.job(job).getPaymentId();
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);

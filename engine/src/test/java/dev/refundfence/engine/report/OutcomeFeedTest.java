@@ -45,7 +45,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void caller_receives_each_own_outcome_once() {
+    void caller_receives_each_of_its_finished_refunds_once() {
         long paid = store.closedAsSucceeded().jobId();
         long failed = store.closedAsFailed().jobId();
         store.accepted();
@@ -60,7 +60,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void cursor_lags_one_minute_for_late_commits() {
+    void cursor_stays_one_minute_behind_to_catch_late_commits() {
         String cursor = feed.after(StoreFixture.SHOP, cursorOfDaysAgo(1)).nextCursor();
 
         assertThat(PageCursor.parse(cursor.substring(cursor.indexOf('.') + 1)).sortTime())
@@ -87,7 +87,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void cursor_does_not_skip_stalled_commit() {
+    void cursor_does_not_skip_event_whose_commit_is_delayed() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofMinutes(5));
         String cursor = cursorOfDaysAgo(1);
@@ -115,7 +115,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void cursor_after_gap_does_not_skip_stalled_commit() {
+    void replacement_cursor_does_not_skip_event_whose_commit_is_delayed() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofMinutes(5));
         try (Paused<Integer> stalled = Paused.at(
@@ -128,7 +128,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void lists_remaining_events_after_gap() {
+    void feed_lists_surviving_events_after_data_loss_or_expiry() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofDays(2));
         store.transactions.write(sql -> insertReturn(sql, job, at));

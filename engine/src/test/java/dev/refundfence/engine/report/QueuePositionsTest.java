@@ -31,7 +31,7 @@ class QueuePositionsTest {
     }
 
     @Test
-    void position_counts_only_due_refunds_in_same_lane() {
+    void position_counts_only_due_refunds_in_same_queue() {
         long bulk = store.accepted();
         store.asOwner("UPDATE refund_jobs SET bulk = TRUE, lane = 'bulk' WHERE id = " + bulk);
         long claimed = store.newClaim().jobId();

@@ -191,7 +191,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void windowed_metadata_search_misses_no_match() {
+    void metadata_search_in_several_steps_finds_every_match() {
         List<String> found = new ArrayList<>();
         search.forEach(text("web"), match -> found.add(match.refund().operationKey()));
 
@@ -276,7 +276,7 @@ class RefundSearchTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("filters")
-    void pages_export_and_totals_include_each_match_once(RefundFilter filter, String condition) {
+    void pagination_export_and_totals_each_include_every_refund_once(RefundFilter filter, String condition) {
         String order =
                 filter.paidOnly() && filter.text() == null ? "booked_at DESC, id DESC" : "created_at DESC, id DESC";
         List<String> expected = store.transactions.read(
@@ -297,7 +297,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void quick_totals_are_complete_or_omitted() {
+    void search_omits_totals_rather_than_showing_partial_sums() {
         assertThat(search.sums(
                         new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY), true))
                 .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));

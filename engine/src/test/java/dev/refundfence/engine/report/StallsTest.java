@@ -38,7 +38,7 @@ class StallsTest {
     }
 
     @Test
-    void reports_unexplained_wait_after_two_minutes() {
+    void reports_refund_that_waits_two_minutes_for_no_known_reason() {
         long refund = store.accepted();
         assertThat(causes()).isEmpty();
 
@@ -49,7 +49,7 @@ class StallsTest {
     }
 
     @Test
-    void backlog_stalls_after_two_minutes_without_send_response() {
+    void queue_counts_as_stalled_after_two_minutes_without_provider_response() {
         store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 HOUR");
         Fence sent = store.newClaim();
         store.callAndWrite(sent, NextAction.SEND, StoreFixture.succeeded(sent));
@@ -62,7 +62,7 @@ class StallsTest {
     }
 
     @Test
-    void lookups_and_failed_sends_do_not_hide_stall() {
+    void stall_is_reported_despite_successful_lookups_and_failed_sends() {
         overdue();
         store.callAndWrite(
                 store.takeOver(store.newStartedSend()), NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
@@ -72,7 +72,7 @@ class StallsTest {
     }
 
     @Test
-    void reports_root_cause() {
+    void reports_root_cause_when_refunds_stall_for_several_reasons() {
         long refund = overdue();
         store.rows.execute("UPDATE refund_jobs SET lane = 'admitted', wake_at = UTC_TIMESTAMP(6) + INTERVAL 1 MINUTE"
                 + " WHERE id = " + refund);
@@ -92,7 +92,7 @@ class StallsTest {
     }
 
     @Test
-    void pause_without_due_refunds_is_not_stall() {
+    void paused_provider_is_not_reported_if_no_refunds_are_due() {
         store.closedAsFailed();
         store.inReview();
         store.rows.pauseSends("maintenance");
@@ -116,7 +116,7 @@ class StallsTest {
     }
 
     @Test
-    void timeouts_count_as_stall() {
+    void provider_timeouts_are_reported_as_stalled_refunds() {
         long refund = acceptedLongAgo();
         var silence = new ProviderOutcome.Unknown("read timed out");
         tryOnce(refund, NextAction.SEND, silence);
@@ -126,7 +126,7 @@ class StallsTest {
     }
 
     @Test
-    void refund_blocked_by_its_payment_is_not_stall() {
+    void refund_waiting_for_its_own_payment_is_not_reported_as_stalled() {
         long refund = acceptedLongAgo();
         for (int i = 0; i < 3; i++) {
             tryOnce(refund, NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
@@ -137,7 +137,7 @@ class StallsTest {
     }
 
     @Test
-    void individually_blocked_refunds_do_not_stall_backlog() {
+    void queue_is_not_stalled_if_refunds_are_blocked_for_individual_reasons() {
         overdue();
         tryOnce(store.accepted(), NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
         assertThat(causes()).isEmpty();

@@ -34,7 +34,7 @@ class WorkListTest {
     private final WorkList work = new WorkList(store.transactions);
 
     @Test
-    void groups_reviews_proposals_and_returns_by_cause() {
+    void groups_reviews_proposed_decisions_and_returned_refunds_by_cause() {
         store.closedAsSucceeded();
         long review = store.inReview().jobId();
         ExpectedVersion proposed = store.inReview();
@@ -71,7 +71,7 @@ class WorkListTest {
     }
 
     @Test
-    void only_returned_refund_can_be_marked_handled_once() {
+    void only_returned_refunds_can_be_marked_handled_and_only_once() {
         long returned = store.returned(store.closedAsSucceeded().jobId());
         List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());
 
@@ -96,7 +96,7 @@ class WorkListTest {
     }
 
     @Test
-    void item_shows_proposer_and_external_money() {
+    void item_shows_who_proposed_decision_and_whether_dashboard_refunds_exist() {
         ExpectedVersion proposed = store.inReview();
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
@@ -116,7 +116,7 @@ class WorkListTest {
     }
 
     @Test
-    void payment_entries_are_distinguished_by_proposer() {
+    void decisions_about_payments_are_distinguished_by_who_proposed_them() {
         String ofAnn = withProposal("ann");
         String ofCleo = withProposal("cleo");
         desk.outside(store.payment(), 10_200, true);
@@ -155,7 +155,7 @@ class WorkListTest {
     }
 
     @Test
-    void lists_operators_unpaid_refund_until_they_see_it() {
+    void unpaid_refund_is_listed_until_requesting_operator_has_seen_it() {
         desk.failed();
         store.refundIntake.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);

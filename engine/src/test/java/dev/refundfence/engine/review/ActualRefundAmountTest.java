@@ -48,14 +48,14 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void smaller_refund_releases_rest_of_reservation() {
+    void refunding_less_than_requested_releases_rest_of_reserved_amount() {
         long job = desk.inReview(store.payment(1_500, "EUR"));
         confirm(job, 1_000L);
         assertThat(balance(job)).containsExactly(0L, 1_000L, 0L);
     }
 
     @Test
-    void amount_beyond_capture_is_recorded_as_excess() {
+    void refund_above_captured_amount_is_recorded_as_overpayment() {
         long job = desk.inReview(store.payment(2_000, "EUR"));
         confirm(job, 2_600L);
         assertThat(balance(job)).containsExactly(0L, 2_600L, 600L);
@@ -63,7 +63,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void cancelling_another_refund_reduces_excess() {
+    void cancelling_another_refund_reduces_payments_recorded_overpayment() {
         String payment = store.payment(3_000, "EUR");
         long other = store.accepted(payment);
         long job = desk.inReview(payment);
@@ -84,7 +84,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void late_success_beyond_balance_is_recorded_as_excess() {
+    void late_success_above_refundable_balance_is_recorded_as_overpayment() {
         String payment = store.payment(2_000, "EUR");
         long job = desk.inReview(payment);
         desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
@@ -96,7 +96,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void unconfirmed_late_success_needs_two_operators() {
+    void marking_failed_refund_paid_after_unverified_webhook_needs_two_operators() {
         long job = desk.failed();
         store.storeWebhook(job, new Succeeded("pr-another"), true);
         assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
@@ -119,7 +119,7 @@ class ActualRefundAmountTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
-    void reported_success_blocks_decisions_that_assume_failure(Resolution resolution) {
+    void operator_cannot_treat_refund_as_failed_if_provider_reported_success(Resolution resolution) {
         long job = desk.inReview();
         store.storeWebhook(job, new Succeeded("pr-" + job), false);
         // The lookup gets no response, and the refund goes back to review.
@@ -134,7 +134,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void reported_failure_is_checked_after_recording_success() {
+    void failure_webhook_is_still_checked_after_operator_marks_refund_paid() {
         long job = desk.inReview();
         store.storeWebhook(job, new Failed("pr-" + job, "returned"), false);
         store.moveToReview(store.claimed(job));

@@ -47,7 +47,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void approve_and_reject_require_their_roles() {
+    void approving_or_rejecting_refund_requires_matching_role() {
         Approver reviewers = withStaff(Map.of(
                 "ann", Set.of(OperatorPermissions.Role.REVIEWER), "bob", Set.of(OperatorPermissions.Role.REVIEWER)));
 
@@ -57,7 +57,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void former_reviewers_request_can_only_be_rejected() {
+    void refund_can_only_be_rejected_after_requester_loses_reviewer_role() {
         Approver withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
         assertThat(withoutAnn.approve(shown, "bob")).isEqualTo("AUTHOR_REMOVED");
@@ -66,7 +66,7 @@ class ApprovalDecisionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refund", "request", "external refund", "transfer"})
-    void new_external_money_blocks_approval_from_stale_page(String money) {
+    void approval_fails_if_dashboard_refund_appeared_after_page_was_loaded(String money) {
         switch (money) {
             case "refund" -> store.accepted(payment);
             case "request" -> asked();
@@ -80,7 +80,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void external_money_blocks_neither_rejection_nor_repeated_approval() {
+    void dashboard_refund_does_not_block_rejection_or_repeated_approval() {
         RefundKey second = asked();
         ReviewState seen = approvals.look(second);
         approvals.approve(seen, "bob");
@@ -91,7 +91,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void concurrent_new_refund_invalidates_approval() {
+    void approval_fails_if_payment_gets_another_refund_concurrently() {
         try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
             var approving = CompletableFuture.supplyAsync(() -> approvals.approve(shown, "bob"));
             Blocked.untilWaiting(store, approving);

@@ -76,7 +76,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void concurrent_refunds_share_payments_approval_limit() {
+    void concurrent_refunds_of_one_payment_share_approval_threshold() {
         String payment = store.payment();
         ValidRefundRequest second = StoreFixture.request(payment, 600);
         try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(StoreFixture.request(payment, 600)))) {
@@ -93,7 +93,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void cancelled_or_unapproved_refund_uses_no_approval_limit() {
+    void cancelled_or_unapproved_refund_does_not_count_toward_approval_threshold() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest cancelled = StoreFixture.request(payment, 1_000);
         ValidRefundRequest next = StoreFixture.request(payment, 1_000);
@@ -106,7 +106,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void cancelled_operator_request_frees_key_and_daily_limit() {
+    void cancelling_operators_request_frees_its_key_and_daily_limit() {
         RefundIntake limited =
                 StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
         String payment = store.payment();
@@ -121,7 +121,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void unapproved_refund_reserves_balance_only_provisionally() {
+    void balance_reserved_by_unapproved_refund_rejects_other_requests_only_temporarily() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
@@ -150,7 +150,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void callers_request_is_not_counted_again_at_its_approval() {
+    void approval_does_not_count_refund_toward_daily_limit_again() {
         RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
 
         assertThat(new Approver(store.transactions, dailyLimit(1), StoreFixture.STAFF)
@@ -174,7 +174,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void approver_sees_external_money_on_payment() {
+    void approver_sees_refunds_made_outside_this_service() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
         assertThat(approvals.look(key).otherRefundTotals().externalMinor()).isEqualTo(700);
@@ -237,7 +237,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void change_before_approval_requires_new_proposal() {
+    void refund_changed_while_awaiting_approval_needs_new_approval_request() {
         store.asOwner("UPDATE payments SET provider_payment_id = 'another'");
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
@@ -247,7 +247,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void approval_request_shows_external_money() {
+    void approval_request_shows_refunds_made_outside_this_service() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
         assertThat(new WorkList(store.transactions).awaitingDecision("held_approval", null, null, 10))
@@ -277,7 +277,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void change_after_claim_prevents_send() {
+    void approved_refund_is_not_sent_if_changed_after_claim() {
         approvals.approve(shown, "bob");
         Fence fence = store.claimed(job);
 

@@ -23,7 +23,7 @@ class CasesTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     @Test
-    void external_refund_during_open_refund_opens_case() {
+    void dashboard_refund_made_while_our_refund_was_open_needs_review() {
         Fence fence = store.newStartedSend();
         desk.outside(desk.paymentOf(fence.jobId()), 1_000, true);
         assertThat(desk.reasons()).isEmpty();
@@ -35,7 +35,7 @@ class CasesTest {
     }
 
     @Test
-    void chargeback_after_refund_opens_case() {
+    void chargeback_after_successful_refund_needs_review() {
         String payment = desk.paymentOf(desk.succeeded());
         desk.outside(payment, 500, true);
         desk.dispute(payment, Dispute.Status.OPEN);
@@ -47,7 +47,7 @@ class CasesTest {
     }
 
     @Test
-    void conflicting_provider_refund_id_opens_case() {
+    void refund_needs_review_if_provider_reports_different_refund_id() {
         long job = desk.inReview();
         desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("mistyped", null)));
         assertThat(desk.reasons()).isEmpty();

@@ -83,7 +83,7 @@ class ChoicesTest {
         payment, hint     | confirm_outflow dismiss_outflow record_transfer move_payment*
         payment, exceeded | dismiss_outflow accept_difference* record_transfer move_payment*
         """)
-    void accepts_only_offered_choices(String scene, String expected) {
+    void operator_can_make_only_the_decisions_offered_for_refund(String scene, String expected) {
         Subject subject = subject(scene);
         ReviewState standing = store.resolutions.reviewState(subject);
         assertThat(standing.choices().stream().map(ChoicesTest::brief).collect(Collectors.joining(" ")))

@@ -25,7 +25,7 @@ class DeclinedRefundReviewTest {
 
     @ParameterizedTest
     @CsvSource({"DECLINE_UNCLEAR, true", "NOT_CAPTURED, true", "INSUFFICIENT_BALANCE, false"})
-    void offers_failure_but_no_manual_payout(ReviewReason reason, boolean isDoubtful) {
+    void declined_refund_can_be_failed_but_paid_manually_only_if_certain(ReviewReason reason, boolean isDoubtful) {
         var rejected = store.rejected();
         store.write(rejected, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));
         store.rows.backdateSends(rejected.jobId(), "2 HOUR");
@@ -39,7 +39,7 @@ class DeclinedRefundReviewTest {
 
     @ParameterizedTest
     @CsvSource({"OUTCOME_UNKNOWN", "DATA_LOSS", "FIX_AND_RESEND"})
-    void unclear_decline_blocks_manual_payout_in_any_review(ReviewReason reason) {
+    void manual_payout_is_not_offered_if_decline_reason_is_unclear(ReviewReason reason) {
         var sender = store.newStartedSend();
         store.storeResponse(sender, NextAction.SEND, new Declined("new_code", ReviewReason.DECLINE_UNCLEAR, false));
         store.write(sender, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));

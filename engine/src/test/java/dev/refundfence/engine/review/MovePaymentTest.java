@@ -74,7 +74,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void disputes_move_with_payment_both_ways() {
+    void disputes_follow_payment_to_new_caller_and_back() {
         desk.dispute(payment, Dispute.Status.OPEN);
         desk.apply(move());
         assertThat(stored(OUTLET).disputed()).isTrue();
@@ -90,7 +90,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void new_refund_blocks_move_until_cancelled() {
+    void payment_cannot_move_to_another_caller_until_new_refund_is_cancelled() {
         long move = desk.waiting(move());
         long refund = store.accepted(payment);
         assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.NOT_APPLICABLE);
@@ -102,7 +102,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void cannot_move_after_send_or_manual_payout() {
+    void payment_cannot_change_caller_after_sent_refund_or_manual_payout() {
         String sent = desk.paymentOf(desk.failed());
         desk.apply(desk.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 700L, null, null, null, null)));
 
@@ -122,7 +122,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void approver_must_see_both_callers() {
+    void approver_needs_access_to_both_old_and_new_caller() {
         long move = desk.waiting(move());
         VisibleCallers.limitTo(Set.of(SHOP.value()));
         try {
@@ -133,7 +133,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void waiting_line_is_not_refunded_after_move() {
+    void batch_line_is_not_refunded_after_payment_changes_caller() {
         long batch = batches.approved(List.of(line(1_500L)));
 
         desk.apply(move());
@@ -144,7 +144,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void rejects_full_refund_line_after_move() {
+    void rejects_full_refund_in_batch_after_payment_changes_caller() {
         desk.apply(move());
 
         assertThat(batches.lines(batches.checked(BatchFixture.ANN, List.of(line(null)))))

@@ -63,7 +63,7 @@ public class PaidAnotherWayTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MANUAL_REVIEW", "FAILED", "RETURNED"})
-    void late_success_opens_case_once_confirmed(RefundState from) {
+    void manually_paid_refund_needs_review_if_provider_later_confirms_success(RefundState from) {
         long job = paid(store, from);
 
         store.storeWebhook(job, new Succeeded("pr-late"), false);
@@ -104,7 +104,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void open_retry_blocks_payout_unless_both_are_owed() {
+    void pending_retry_blocks_manual_payout_unless_customer_is_owed_both() {
         long job = desk.failed();
         long later = store.accepted(desk.paymentOf(job));
         assertThat(store.reviewState(job).external().openRefunds())
@@ -118,7 +118,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void repeated_payout_proposal_counts_once() {
+    void manual_payout_proposed_twice_is_counted_once() {
         long job = desk.failed();
         store.resolutions.reject(desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY)), "no evidence", "bob");
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
@@ -130,7 +130,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void unapproved_payout_blocks_send_until_dismissed() {
+    void unapproved_manual_payout_blocks_refund_until_dismissed() {
         long job = store.moveToReview(store.newClaim()).jobId();
         desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
@@ -151,7 +151,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void unapproved_payout_stays_listed_after_late_success() {
+    void unapproved_manual_payout_stays_listed_after_refund_succeeds_late() {
         long job = desk.failed();
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
 

@@ -34,7 +34,7 @@ class PaymentDecisionsTest {
     private final String payment = store.payment();
 
     @Test
-    void unconfirmed_refund_counts_until_two_operators_dismiss_it() {
+    void unconfirmed_refund_reduces_balance_until_two_operators_dismiss_it() {
         Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
@@ -47,7 +47,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void dismissed_refund_can_be_confirmed_again_once() {
+    void dismissed_dashboard_refund_can_be_reinstated_only_once() {
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 700, true));
         desk.outside(payment, 100, false);
         desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
@@ -60,7 +60,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void rejects_outflow_or_case_of_another_payment() {
+    void rejects_decision_about_record_that_belongs_to_another_payment() {
         String other = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
         Details itsCase =
@@ -75,7 +75,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void dismissing_provider_refund_marks_refund_returned() {
+    void dismissing_providers_record_of_successful_refund_marks_it_returned() {
         long job = desk.succeeded();
         Details booked = ProposalDetails.ofOutflow(
                 store.reviewState(job).outflows().getFirst().id());
@@ -89,7 +89,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void accepted_difference_is_hidden_until_facts_change() {
+    void accepted_discrepancy_stays_hidden_until_its_details_change() {
         desk.outside(payment, 10_200, true);
         assertThat(desk.reasons()).containsExactly("exceeds_captured");
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
@@ -106,7 +106,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void manual_payout_counts_once_from_proposal_onward() {
+    void manual_payout_reduces_balance_once_as_soon_as_it_is_proposed() {
         long id = desk.waiting(transfer());
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
@@ -118,7 +118,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void rejected_payout_counts_until_two_operators_dismiss_it() {
+    void rejected_manual_payout_reduces_balance_until_two_operators_dismiss_it() {
         store.resolutions.reject(desk.waiting(transfer()), "it was never made", "bob");
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(obstacle(desk.propose(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()))))
@@ -132,7 +132,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void new_outflow_voids_payment_proposal() {
+    void new_dashboard_refund_invalidates_proposed_decision_about_payment() {
         desk.outside(payment, 10_200, true);
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
 
@@ -142,7 +142,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void proposal_for_closed_case_can_be_rejected() {
+    void proposed_decision_can_be_rejected_after_discrepancy_disappears() {
         desk.outside(payment, 10_200, true);
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
         desk.outside(payment, 100, true);

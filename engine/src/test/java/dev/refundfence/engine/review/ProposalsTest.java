@@ -114,7 +114,7 @@ class ProposalsTest {
     }
 
     @Test
-    void each_step_needs_its_role() {
+    void proposing_and_approving_each_require_their_own_role() {
         Resolutions split = withStaff(Map.of(
                 "ann",
                 Set.of(OperatorPermissions.Role.REVIEWER),
@@ -135,7 +135,7 @@ class ProposalsTest {
     }
 
     @Test
-    void former_reviewers_proposal_is_void() {
+    void proposal_becomes_invalid_when_proposer_loses_reviewer_role() {
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
         Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
@@ -144,7 +144,7 @@ class ProposalsTest {
     }
 
     @Test
-    void two_operators_can_fail_pending_refund_without_lookup() {
+    void two_operators_can_fail_pending_refund_if_provider_has_no_lookup() {
         Fence sent = store.newStartedSend();
         store.storeResponse(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
         store.write(
@@ -177,7 +177,7 @@ class ProposalsTest {
     }
 
     @Test
-    void only_lookups_skip_approval_in_bulk() {
+    void every_bulk_decision_except_provider_lookup_needs_second_approval() {
         assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
@@ -200,7 +200,7 @@ class ProposalsTest {
     }
 
     @Test
-    void bulk_decision_records_only_confirmed_refunds() {
+    void bulk_decision_marks_refunds_paid_only_if_provider_confirmed_them() {
         long proven = desk.provenWrongAmount(1_400);
         long unproven = desk.wrongAmount(1_400);
 
@@ -220,7 +220,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void bulk_already_paid_excludes_payments_with_other_refunds(boolean isOtherClosed) {
+    void refund_cannot_be_marked_already_paid_in_bulk_if_payment_has_others(boolean isOtherClosed) {
         long other = desk.inReview(desk.paymentOf(job));
         desk.outside(desk.paymentOf(job), 1_500, true);
         if (isOtherClosed) {
@@ -257,7 +257,7 @@ class ProposalsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"new refund", "evidence", "new attempt", "external refund", "dispute", "proposal", "decision"})
-    void change_voids_open_page_and_waiting_proposal(String change) {
+    void changing_refund_invalidates_decisions_based_on_its_earlier_state(String change) {
         long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
         Proposal fromOpenPage = desk.proposal(job, LOOK_UP_AGAIN);
 
@@ -280,7 +280,7 @@ class ProposalsTest {
     }
 
     @Test
-    void concurrent_new_refund_invalidates_approval() {
+    void approval_fails_if_payment_gets_another_refund_concurrently() {
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         String payment = desk.paymentOf(job);
 
@@ -293,7 +293,7 @@ class ProposalsTest {
     }
 
     @Test
-    void rejects_version_of_another_refund() {
+    void rejects_decision_that_carries_version_of_another_refund() {
         Proposal mine = desk.proposal(job, LOOK_UP_AGAIN);
         Subject other = new Subject.OfRefund(store.rows.key(desk.inReview()));
 

@@ -93,7 +93,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void rejects_provider_refund_that_belongs_elsewhere() {
+    void rejects_provider_refund_id_of_another_refund_or_payment() {
         String other = store.payment();
         desk.outside(other, 1_500, true);
         long job = desk.inReview();
@@ -134,7 +134,7 @@ class ResolutionsTest {
 
     @ParameterizedTest
     @CsvSource({"LOOK_UP_AGAIN, reconcile", "SEND_AGAIN, send"})
-    void lookup_and_resend_run_immediately_and_keep_reservation(Resolution resolution, String action) {
+    void operators_lookup_or_resend_runs_immediately_and_keeps_amount_reserved(Resolution resolution, String action) {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, resolution));
@@ -149,7 +149,7 @@ class ResolutionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CONFIRM_SUCCEEDED", "SEND_AGAIN"})
-    void rejects_decision_while_send_may_still_execute(Resolution resolution) {
+    void rejects_decision_while_provider_may_still_process_refund(Resolution resolution) {
         long job = desk.inReview();
         long waiting = desk.waiting(desk.proposal(job, resolution));
         store.rows.backdateSends(job, "50 MINUTE");
@@ -163,7 +163,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void rejects_resend_approval_after_key_may_have_expired() {
+    void resend_cannot_be_approved_once_idempotency_key_may_have_expired() {
         long job = desk.inReview();
         long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
         store.rows.backdateSends(job, "23 HOUR");
@@ -172,7 +172,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void old_key_allows_resend_if_nothing_reached_provider() {
+    void old_idempotency_key_allows_resend_if_nothing_reached_provider() {
         Fence fence = store.newStartedSend();
         store.storeResultWithoutResponse(fence, new ProviderOutcome.NotSent("connection refused"));
         long job = store.moveToReview(fence).jobId();
@@ -200,7 +200,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void already_paid_can_be_undone_after_dismissal() {
+    void marking_refund_already_paid_can_be_undone_if_other_payout_is_dismissed() {
         long job = possibleDuplicate();
         String payment = desk.paymentOf(job);
         Details external = ProposalDetails.ofOutflow(
@@ -221,7 +221,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void already_paid_requires_confirmed_external_money() {
+    void marking_refund_already_paid_requires_another_confirmed_payout() {
         long job = desk.failed();
         desk.outside(desk.paymentOf(job), 1_500, false);
 
@@ -234,7 +234,7 @@ class ResolutionsTest {
         "SEND_AGAIN, pr-1, send_again does not accept provider_refund_id",
         "RECORD_TRANSFER, , resolution: record_transfer applies only to a payment"
     })
-    void invalid_proposal_error_identifies_field(Resolution resolution, String id, String message) {
+    void error_for_invalid_proposal_says_which_field_is_wrong(Resolution resolution, String id, String message) {
         long job = store.accepted();
 
         assertThatThrownBy(() -> store.proposal(job, resolution, Details.forConfirmSucceeded(id, null)))

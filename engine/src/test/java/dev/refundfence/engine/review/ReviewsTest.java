@@ -65,7 +65,7 @@ class ReviewsTest {
     }
 
     @Test
-    void review_includes_its_proposal_while_still_valid() {
+    void review_shows_proposed_decision_only_while_it_is_valid() {
         ExpectedVersion review = store.inReview();
         long proposed = desk.waiting(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
         assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed);
@@ -75,7 +75,7 @@ class ReviewsTest {
     }
 
     @Test
-    void failed_refund_with_confirmed_success_is_listed() {
+    void failed_refund_is_listed_if_provider_later_confirms_success() {
         long job = desk.failed();
         store.storeWebhook(job, new Succeeded("pr-" + job), false);
         assertThat(desk.reasons()).isEmpty();
@@ -90,14 +90,14 @@ class ReviewsTest {
     }
 
     @Test
-    void second_success_is_listed_as_paid_twice() {
+    void refund_that_succeeded_twice_is_listed_as_paid_twice() {
         long job = desk.succeeded();
         store.storeWebhook(job, new Succeeded("pr-second"), true);
         assertThat(listed(job).reason()).isEqualTo("paid_twice");
     }
 
     @Test
-    void returned_success_is_not_listed() {
+    void successful_refund_that_bank_returned_is_not_listed_for_review() {
         long job = desk.failed();
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
         store.returned(job);
@@ -108,7 +108,7 @@ class ReviewsTest {
     }
 
     @Test
-    void refund_with_several_cases_is_listed_once() {
+    void refund_with_several_problems_is_listed_once() {
         long id = desk.waiting(desk.proposal(desk.inReview(), PAID_ANOTHER_WAY));
 
         assertThat(desk.listed())
@@ -117,7 +117,7 @@ class ReviewsTest {
     }
 
     @Test
-    void payment_case_is_listed_with_amount_and_proposal() {
+    void payment_with_discrepancy_is_listed_with_amount_and_proposed_decision() {
         String payment = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 10_200, true));
 
@@ -150,7 +150,7 @@ class ReviewsTest {
     }
 
     @Test
-    void standalone_proposal_is_listed_until_decided() {
+    void proposal_outside_any_review_is_listed_until_decided() {
         long job = desk.failed();
         String payment = desk.paymentOf(job);
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 1_500, true));
@@ -219,7 +219,7 @@ class ReviewsTest {
     }
 
     @Test
-    void unevaluated_evidence_shows_as_unread() {
+    void unprocessed_provider_observation_is_shown_as_unread() {
         Fence fence = store.newStartedSend();
         store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), false);
         assertThat(refunds.details(store.rows.key(fence.jobId())).evidence())
@@ -228,7 +228,7 @@ class ReviewsTest {
     }
 
     @Test
-    void evidence_for_unknown_refund_is_unmatched() {
+    void provider_observation_about_unknown_refund_is_listed_as_unmatched() {
         String words = "x".repeat(Reviews.MAX_PAYLOAD_LENGTH + 1);
         ProviderEvent event = new ProviderEvent(
                 "stranger-" + UUID.randomUUID(),

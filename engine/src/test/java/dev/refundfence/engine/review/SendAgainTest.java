@@ -57,7 +57,7 @@ class SendAgainTest {
     }
 
     @Test
-    void old_key_allows_resend_if_all_sends_were_declined() {
+    void old_idempotency_key_allows_resend_if_all_attempts_were_declined() {
         ExpectedVersion review = store.moveToReview(store.rejected());
         store.rows.advanceTime(review.jobId(), "3 DAY");
         assertThat(obstacle(sendAgain(review, StoreFixture.CONTRACT)))

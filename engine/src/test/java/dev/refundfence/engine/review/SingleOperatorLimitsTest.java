@@ -91,7 +91,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void sole_owners_refund_is_audited() {
+    void refund_without_second_approval_is_sent_and_audited() {
         ValidRefundRequest request = seen(payment, 5_000);
 
         assertThat(brief(intake.accept(request, new Requester.Operator("ann")))).isEqualTo(ALONE);
@@ -104,7 +104,7 @@ class SingleOperatorLimitsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SEND_AGAIN", "CONFIRM_SUCCEEDED", "CONFIRM_NOTHING_MOVED", "PAID_ANOTHER_WAY"})
-    void sole_owners_decision_is_applied_and_audited(Resolution resolution) {
+    void decision_without_second_approval_is_applied_and_audited(Resolution resolution) {
         long job = desk.inReview(payment);
         assertThat(announced(job, resolution)).isEqualTo(ALONE);
 
@@ -158,7 +158,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void stale_duplicate_request_is_rejected_or_needs_approval() {
+    void duplicate_request_from_second_tab_is_rejected_or_needs_approval() {
         ValidRefundRequest secondTab = seen(payment, 2_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), new Requester.Operator("ann"))))
                 .isEqualTo(ALONE);
@@ -188,7 +188,7 @@ class SingleOperatorLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"10000, alone", "0, waits"})
-    void manual_payout_needs_successful_provider_read_to_confirm(long capturedMinor, String expected) {
+    void manual_payout_skips_approval_only_if_provider_confirms_payment_balance(long capturedMinor, String expected) {
         List<Long> balancesDuringRead = new ArrayList<>();
         var reading = new Resolutions(
                 store.transactions,
@@ -208,7 +208,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void payout_awaiting_approval_cannot_be_self_confirmed() {
+    void operator_cannot_confirm_own_payout_that_awaits_approval() {
         resolutions.propose(transfer(payment, 2_000), DecisionMode.SINGLE_WITH_APPROVAL);
         long transfer = desk.standing(payment).outflows().getLast().id();
 
@@ -217,7 +217,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void refund_under_review_forces_approval_of_new_refunds() {
+    void new_refund_needs_approval_while_payment_has_refund_in_review() {
         long stuck = desk.inReview(payment);
         assertThat(refund(payment, 1_700)).isEqualTo(WAITS);
 
@@ -245,7 +245,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void cancel_restores_payment_limit_but_not_daily_limit() {
+    void cancelled_refund_counts_toward_daily_limit_but_not_per_payment_limit() {
         ValidRefundRequest mistyped = seen(payment, 4_500);
         intake.accept(mistyped, new Requester.Operator("ann"));
         store.cancels.cancelAsOperator(mistyped.key(), "ann");
@@ -263,7 +263,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void reviewing_own_refund_does_not_count_twice() {
+    void operator_resolving_own_refund_is_not_charged_against_limit_twice() {
         ValidRefundRequest request = seen(payment, 4_000);
         intake.accept(request, new Requester.Operator("ann"));
         long job = store.rows.jobId(request.key());
@@ -308,7 +308,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void refund_over_callers_daily_limit_uses_no_allowance() {
+    void refund_over_callers_daily_limit_does_not_use_operators_limit() {
         RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
         limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
@@ -343,7 +343,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void changing_provider_payment_afterward_needs_second_approval() {
+    void refund_needs_second_approval_if_provider_payment_id_changes_later() {
         ValidRefundRequest request = seen(payment, 100);
         intake.accept(request, new Requester.Operator("ann"));
 
@@ -353,7 +353,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void small_entered_amount_does_not_bypass_limit() {
+    void entering_small_amount_for_large_refund_does_not_bypass_limit() {
         ValidRefundRequest large = StoreFixture.request(payment, 5_001);
         intake.accept(large);
         long job =
@@ -383,7 +383,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void dismissal_and_repeat_refund_both_count_toward_limit() {
+    void dismissing_dashboard_refund_and_refunding_again_both_count_toward_limit() {
         long outflow = desk.outside(payment, 2_000, true);
 
         assertThat(List.of(

@@ -159,7 +159,8 @@ class LateStatusChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"FULL, false", "FULL, true", "THIN, false"})
-    void possibly_stale_failure_webhook_alerts_once_without_freeing_balance(DashboardProvider.Form form, boolean isProof) {
+    void possibly_stale_failure_webhook_alerts_once_without_freeing_balance(
+            DashboardProvider.Form form, boolean isProof) {
         confirmAfterReturn();
 
         books.inbox.store(

@@ -40,7 +40,8 @@ class NewDatabaseTest {
      */
     @ParameterizedTest
     @CsvSource({"stripe, 2000", "stripe, 7000", "paypal, 2000", "paypal, 7000"})
-    void two_refunds_are_not_paid_again_after_database_is_emptied(String provider, long secondAmount) throws IOException {
+    void two_refunds_are_not_paid_again_after_database_is_emptied(String provider, long secondAmount)
+            throws IOException {
         assertFoundOnEmptyDatabase(provider, List.of(3_000L, secondAmount));
     }
 

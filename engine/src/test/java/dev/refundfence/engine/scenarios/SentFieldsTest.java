@@ -98,7 +98,8 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"'', true, 500, true", "false, true, 500, true", "true, false, 500, ", "'', true, 0, "})
-    void request_decides_whether_stripe_refunds_fee_of_direct_charge(String setting, boolean field, long fee, String sent) {
+    void request_decides_whether_stripe_refunds_fee_of_direct_charge(
+            String setting, boolean field, long fee, String sent) {
         String direct = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.captureDirectCharge("acct_club", direct, 10_000, "EUR", fee);
         RealAdapter account = atStripe(Map.of("refund-application-fee", setting));

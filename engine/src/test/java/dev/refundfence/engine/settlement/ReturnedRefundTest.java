@@ -27,7 +27,7 @@ class ReturnedRefundTest {
     private final long job = PaidAnotherWayTest.paid(store, RefundState.RETURNED);
 
     @Test
-    void file_with_refund_and_its_return_reconciles() {
+    void settlement_file_with_refund_and_its_return_has_no_discrepancy() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED), line(2, Status.RETURNED));
 
         assertThat(statement.open()).isZero();
@@ -39,7 +39,7 @@ class ReturnedRefundTest {
     }
 
     @Test
-    void file_predating_return_shows_no_unknown_refund() {
+    void refund_returned_later_is_still_recognized_in_older_settlement_file() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED));
 
         assertThat(statement.differences())

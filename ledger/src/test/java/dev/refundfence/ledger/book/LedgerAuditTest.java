@@ -46,7 +46,7 @@ class LedgerAuditTest {
     }
 
     @Test
-    void consistent_ledger_shows_no_difference() {
+    void audit_finds_no_differences_in_consistent_ledger() {
         bookSampleEntries();
         assertThat(ledger.audit().findDifferences()).noneMatch(this::isMine);
     }

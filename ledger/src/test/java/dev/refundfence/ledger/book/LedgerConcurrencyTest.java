@@ -73,7 +73,7 @@ class LedgerConcurrencyTest {
 
     /** When the holder rolls back, both hold a shared lock and need the exclusive one. InnoDB aborts one, which retries. */
     @Test
-    void two_waiters_on_same_key_execute_once() throws Exception {
+    void two_requests_waiting_on_same_key_execute_only_once() throws Exception {
         sessions.holdKey(shop.caller(), "pay-1");
         List<CompletableFuture<BookingResult>> both = Stream.of(1, 2)
                 .map(i -> inBackground(ledger.book(), shop.debit("pay-1", 300)))
@@ -171,7 +171,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void killed_session_records_nothing_and_allows_retry() throws Exception {
+    void killed_database_session_records_nothing_and_allows_retry() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.kill(sessions.awaitSessionsIn(LOCKING_WALLET, 1).getFirst());
@@ -184,7 +184,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void locked_key_returns_in_progress_after_one_wait() throws Exception {
+    void duplicate_request_returns_in_progress_while_first_holds_lock() throws Exception {
         sessions.holdKey(shop.caller(), "pay-1");
         assertThat(ledger.book().bookOnce(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
         sessions.rollBack();
@@ -192,7 +192,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void concurrent_settlement_and_refund_exclude_each_other() throws Exception {
+    void only_one_of_concurrent_settlement_and_refund_succeeds() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
         CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 500));
@@ -207,7 +207,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void replay_waits_for_finishing_refunds_final_status() throws Exception {
+    void repeated_request_waits_for_final_status_of_refund_being_completed() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);

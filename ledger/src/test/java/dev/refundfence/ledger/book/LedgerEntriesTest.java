@@ -24,7 +24,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void debit_moves_the_balance_once_and_is_replayed() {
+    void repeated_debit_changes_balance_once_and_returns_same_result() {
         Shop shop = shop(1000);
         EntryResult first = shop.book(shop.debit("pay-1", 300));
         assertThat(first)
@@ -34,7 +34,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void rejected_debit_is_replayed_despite_new_balance() {
+    void repeating_rejected_debit_is_still_rejected_after_balance_increases() {
         Shop shop = shop(500);
         shop.book(shop.debit("pay-1", 500));
         EntryResult rejected = shop.book(shop.debit("pay-2", 100));
@@ -61,7 +61,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void refund_key_with_another_debit_is_rejected() {
+    void reusing_refund_key_for_another_debit_is_rejected() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
         shop.book(shop.debit("pay-2", 300));
@@ -90,7 +90,7 @@ class LedgerEntriesTest {
 
     /** The ledger cannot know that such keys mean one operation; docs/reference/ledger.md warns of this. */
     @Test
-    void per_session_keys_charge_twice() {
+    void same_order_is_charged_twice_under_different_idempotency_keys() {
         Shop shop = shop(1000);
         shop.book(shop.debit("order-1:session-a", 100));
         shop.book(shop.debit("order-1:session-b", 100));
@@ -111,7 +111,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void refund_reports_own_amount_and_debit() {
+    void refund_result_includes_its_amount_and_original_debit() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
         shop.book(shop.refund("refund-1", "pay-1", 300));
@@ -121,7 +121,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void rejected_refund_is_stored_and_replayed() {
+    void repeating_rejected_refund_returns_stored_rejection() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
         EntryResult rejected = shop.book(shop.refund("refund-1", "pay-1", 501));
@@ -170,7 +170,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void mismatched_refund_is_rejected_without_using_key() {
+    void refund_that_does_not_match_debit_leaves_idempotency_key_unused() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 0);
         shop.book(shop.debit("pay-1", 300));

@@ -60,7 +60,7 @@ class RulesTest {
     }
 
     @Test
-    void hash_does_not_depend_on_the_key() {
+    void request_hash_does_not_depend_on_idempotency_key() {
         Movement movement = new Movement("w", 1, "TWD");
         assertThat(new EntryRequest.Debit(KEY, movement).hash())
                 .isEqualTo(new EntryRequest.Debit(KEY.withTxId("pay-2"), movement).hash())
@@ -68,7 +68,7 @@ class RulesTest {
     }
 
     @Test
-    void hash_distinguishes_fields_with_the_same_concatenation() {
+    void request_hash_differs_when_text_moves_between_fields() {
         assertThat(debit(new Movement("w1", 12, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w", 112, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w11", 2, "TWD")).hash());

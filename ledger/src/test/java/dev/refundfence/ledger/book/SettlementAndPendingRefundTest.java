@@ -49,7 +49,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void settlement_moves_nothing_and_is_replayed() {
+    void settlement_moves_no_money_and_is_idempotent() {
         Shop shop = shop();
         EntryResult first = shop.book(shop.settlement("settle-1", "pay-1"));
         assertThat(first)
@@ -62,7 +62,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void refund_of_settled_debit_is_rejected_and_replayed() {
+    void refund_of_settled_debit_is_rejected_also_on_retry() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
         EntryResult rejected = shop.book(shop.refund("refund-1", "pay-1", 100));
@@ -73,7 +73,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void settlement_of_refunded_debit_is_rejected_and_replayed() {
+    void settlement_of_refunded_debit_is_rejected_also_on_retry() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 1));
         EntryResult rejected = shop.book(shop.settlement("settle-1", "pay-1"));
@@ -104,7 +104,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void settlement_before_debit_is_rejected_without_using_keys() {
+    void settlement_sent_before_its_debit_is_rejected_but_can_be_retried() {
         Shop shop = shop();
         assertThat(shop.rejection(shop.settlement("settle-2", "pay-2"))).isEqualTo(Reason.REF_TX_UNKNOWN);
         assertThat(shop.status(shop.debit("pay-2", 100))).isEqualTo(Status.OK);
@@ -129,7 +129,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void pending_refund_moves_no_balance_and_never_replays_as_success() {
+    void pending_refund_leaves_balance_unchanged_and_stays_pending_on_retry() {
         Shop shop = shop();
         EntryResult first = shop.bookPending("refund-1", "pay-1", 200);
         assertThat(first)
@@ -224,7 +224,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void return_fails_if_wallet_balance_is_too_low() {
+    void reversing_refund_fails_if_wallet_balance_is_too_low() {
         Shop shop = shop();
         EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 500));
         shop.book(shop.debit("pay-2", 501));
@@ -235,7 +235,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void refund_that_moved_nothing_cannot_be_returned() {
+    void refund_that_paid_nothing_cannot_be_reversed() {
         Shop shop = shopWithPending(100);
         shop.book(shop.refund("refund-2", "pay-2", 100));
         assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.WRONG_STATUS);
@@ -247,7 +247,7 @@ class SettlementAndPendingRefundTest {
     /** The locks are the first guard; this tests the second, in the WHERE clause. */
     @ParameterizedTest
     @EnumSource(Transition.class)
-    void stale_transition_changes_no_row(Transition transition) {
+    void update_based_on_outdated_refund_status_changes_no_row(Transition transition) {
         Shop shop = shopWithPending(200);
         shop.book(shop.refund("refund-2", "pay-1", 200));
         StoredEntry refund = stored(shop, transition.from == Status.PENDING ? "refund-1" : "refund-2");
@@ -262,7 +262,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void stale_refund_cannot_change_settled_debit() {
+    void refund_cannot_change_debit_that_was_settled_in_the_meantime() {
         Shop shop = shop();
         StoredEntry debit = stored(shop, "pay-1");
         shop.book(shop.settlement("settle-1", "pay-1"));

@@ -21,7 +21,7 @@ class StateTableTest {
 
     @ParameterizedTest
     @EnumSource(Cause.class)
-    void rejects_undefined_entry_transition(Cause cause) {
+    void rejects_undefined_status_change_of_ledger_entry(Cause cause) {
         assertRejectsAllOthers(StateTable.ENTRIES, Status.values(), cause);
     }
 
@@ -46,7 +46,7 @@ class StateTableTest {
     }
 
     @Test
-    void missing_entry_cannot_be_returned() {
+    void new_ledger_entry_cannot_start_in_returned_status() {
         assertThatThrownBy(() -> StateTable.ENTRIES.requireAllowed(null, Cause.RETURN, Status.RETURNED))
                 .hasMessage("no transition of an entry from nothing by RETURN to RETURNED");
     }
@@ -67,7 +67,7 @@ class StateTableTest {
     }
 
     @Test
-    void every_status_and_cause_has_transition() {
+    void every_status_and_cause_appears_in_some_transition() {
         assertThat(StateTable.ENTRIES.allowedChanges())
                 .extracting(AllowedChange::to)
                 .containsAll(EnumSet.allOf(Status.class));

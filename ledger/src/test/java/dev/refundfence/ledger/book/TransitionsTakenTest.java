@@ -124,14 +124,14 @@ class TransitionsTakenTest {
     private final Shop shop = Shop.with(ledger, 1000);
 
     @Test
-    void every_transition_has_test() {
+    void every_state_transition_is_covered_by_a_test() {
         assertThat(ENTRIES.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.ENTRIES.allowedChanges());
         assertThat(DEBITS.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.DEBITS.allowedChanges());
     }
 
     @ParameterizedTest
     @MethodSource("entries")
-    void entry_transition_is_exercised(AllowedChange<Status> row) {
+    void ledger_entry_changes_status_as_state_table_specifies(AllowedChange<Status> row) {
         prepare(ENTRIES.get(row));
         assertThat(stored("x").map(StoredEntry::status)).isEqualTo(Optional.ofNullable(row.from()));
         ENTRIES.get(row).step().accept(shop);
@@ -142,7 +142,7 @@ class TransitionsTakenTest {
 
     @ParameterizedTest
     @MethodSource("debits")
-    void debit_transition_is_exercised(AllowedChange<DebitState> row) {
+    void debit_changes_state_as_state_table_specifies(AllowedChange<DebitState> row) {
         prepare(DEBITS.get(row));
         assertThat(stateOfDebit()).isEqualTo(row.from());
         DEBITS.get(row).step().accept(shop);

@@ -40,7 +40,7 @@ class WorkedExamplesTest {
 
     /** The ledger cannot know that different keys mean the same operation. */
     @Test
-    void retries_with_per_session_keys_charge_again() {
+    void retry_with_new_idempotency_key_charges_again() {
         caller.debit("pay-1", 100);
         assertThat(replayed(caller.debit("pay-1:session-a", 100))).isFalse();
         assertThat(replayed(caller.debit("pay-1:session-b", 100))).isFalse();
@@ -80,7 +80,7 @@ class WorkedExamplesTest {
     }
 
     @Test
-    void settlement_and_refund_exclude_each_other() {
+    void debit_can_be_settled_or_refunded_but_not_both() {
         caller.debit("pay-1", 100);
         caller.debit("pay-2", 100);
         assertThat(caller.settle("settle-1", "pay-1").text("status")).isEqualTo("OK");
@@ -109,7 +109,7 @@ class WorkedExamplesTest {
     }
 
     @Test
-    void locked_key_returns_retryable_in_progress_error() throws Exception {
+    void duplicate_request_gets_retryable_error_while_first_is_in_progress() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
             sessions.holdKey(caller.caller(), "pay-1");
             Response response = caller.debit("pay-1", 100);

@@ -59,7 +59,7 @@ class IndependentClientTest {
         "wrong_key,                        401 signature_invalid",
         "nothing_was_booked_by_those,      404 not_found"
     })
-    void call_returns_expected_response(String call, String answer) {
+    void python_client_gets_expected_responses_from_ledger(String call, String answer) {
         // Per test, because a class that is skipped as a whole is not counted.
         assumeTrue(!output.isEmpty(), "there is no python3 on the PATH: the client in another language was not tried");
         assertThat(output).contains(call + " " + answer);

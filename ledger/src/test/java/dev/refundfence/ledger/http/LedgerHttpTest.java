@@ -17,7 +17,7 @@ class LedgerHttpTest {
     private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
 
     @Test
-    void debit_response_includes_fields_for_verification() {
+    void debit_response_includes_fields_that_caller_needs_to_verify_it() {
         Response response = caller.debit("pay-1", 300);
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.type()).isEqualTo("application/json");
@@ -46,7 +46,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void business_rejections_return_200_and_are_replayed() {
+    void business_rejection_returns_200_and_same_result_on_retry() {
         assertThat(caller.debit("pay-1", 5000).text("status")).isEqualTo("INSUFFICIENT_FUNDS");
         Response again = caller.debit("pay-1", 5000);
         assertThat(again.status()).isEqualTo(200);

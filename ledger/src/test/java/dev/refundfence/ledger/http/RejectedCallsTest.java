@@ -104,14 +104,14 @@ class RejectedCallsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "a/b", "a,b", ".", "..", "\"pay-1\""})
-    void malformed_key_is_rejected(String key) {
+    void malformed_idempotency_key_is_rejected(String key) {
         Response response = caller.post(DEBITS, key, GOOD);
         assertThat(response.status()).isEqualTo(400);
         assertThat(response.code()).isEqualTo("idempotency_key_invalid");
     }
 
     @Test
-    void requires_one_key_of_at_most_128_characters() {
+    void requires_one_idempotency_key_of_at_most_128_characters() {
         assertThat(caller.post(DEBITS, null, GOOD).code()).isEqualTo("idempotency_key_missing");
         assertThat(caller.post(DEBITS, "k".repeat(129), GOOD).code()).isEqualTo("idempotency_key_invalid");
         Response twice = LedgerClient.send(caller.signed("POST", DEBITS, "pay-1, pay-2", GOOD)
@@ -143,7 +143,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void checks_media_type_signature_key_then_body() {
+    void validation_order_is_media_type_then_signature_then_key_then_body() {
         HttpRequest.Builder nobody = unsigned().POST(BodyPublishers.ofString("{"));
         Response response = LedgerClient.send(nobody);
         assertThat(response.status()).isEqualTo(415);
@@ -157,7 +157,7 @@ class RejectedCallsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"application/x-www-form-urlencoded", "multipart/form-data;boundary=x", "text/plain", "*/*"})
-    void other_media_type_is_rejected(String type) {
+    void unsupported_media_type_is_rejected(String type) {
         Response response =
                 LedgerClient.send(caller.signed("POST", DEBITS, "pay-1", GOOD).setHeader("Content-Type", type));
         assertThat(response.code()).isEqualTo("media_type_unsupported");

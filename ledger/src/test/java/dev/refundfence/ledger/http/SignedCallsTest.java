@@ -63,7 +63,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void signature_gives_no_access_to_other_caller() {
+    void caller_cannot_use_own_signature_to_act_as_another_caller() {
         LedgerClient other = LedgerClient.fresh(ledger);
         HttpRequest.Builder disguised = other.signed("GET", "/ledger/v1/wallets/w", null, "");
         assertThat(LedgerClient.send(disguised).status()).isEqualTo(404);
@@ -100,7 +100,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void signature_covers_lookup_body() {
+    void signature_also_protects_body_of_lookup_request() {
         byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
         HttpRequest.Builder signed = caller.signed("GET", "/ledger/v1/wallets/w", null, body);
         assertThat(LedgerClient.send(signed).status()).isEqualTo(200);

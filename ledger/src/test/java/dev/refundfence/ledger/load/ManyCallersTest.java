@@ -54,7 +54,7 @@ class ManyCallersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
-    void mixed_workload_stays_consistent_with_responses(int wallets) {
+    void ledger_matches_its_responses_after_many_concurrent_operations(int wallets) {
         mixed(wallets, 120);
     }
 
@@ -62,7 +62,7 @@ class ManyCallersTest {
     @Tag("ledger")
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 100})
-    void large_mixed_workload_stays_consistent(int wallets) {
+    void ledger_stays_consistent_under_large_mixed_workload(int wallets) {
         mixed(wallets, MANY_KEYS);
     }
 

@@ -72,7 +72,7 @@ class OneKeyTest {
 
     /** Each holder of the key rolls back while all others wait for it, so InnoDB repeatedly aborts all but one. */
     @Test
-    void invalid_requests_do_not_consume_key() throws Exception {
+    void invalid_requests_leave_idempotency_key_unused() throws Exception {
         Request request = Request.settlement("settle-1", "pay-1");
 
         Responses responses =

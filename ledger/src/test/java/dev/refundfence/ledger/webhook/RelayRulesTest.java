@@ -66,7 +66,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void delivers_refund_event_once_and_no_debit_event() throws SQLException {
+    void webhook_is_sent_once_for_refund_and_never_for_debit() throws SQLException {
         caller.refund("refund-1", "pay-1", 300);
         caller.refund("refund-1", "pay-1", 300);
         round();
@@ -81,7 +81,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void rejected_refund_is_delivered_as_failed() {
+    void rejected_refund_sends_failure_webhook() {
         caller.refund("refund-1", "pay-1", 1001);
         round();
         assertThat(receiver.arrivals.getFirst().json().path("type").asString()).isEqualTo("refund.failed");
@@ -102,7 +102,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void refund_before_debit_delivers_one_zero_amount_event() {
+    void refund_arriving_before_its_debit_sends_webhook_with_zero_amount() {
         caller.refund("refund-1", "pay-2", 300);
         caller.debit("pay-2", 300);
         round();
@@ -118,7 +118,7 @@ class RelayRulesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {500, 503, 404, 410, 304})
-    void retries_non_2xx_with_same_id_and_body(int status) throws SQLException {
+    void webhook_is_retried_with_same_id_and_body_after_error_status(int status) throws SQLException {
         refunds(1);
         receiver.behaviour = Receiver.status(status);
         round();
@@ -144,7 +144,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void retries_after_timeout() throws Exception {
+    void webhook_is_retried_after_timeout() throws Exception {
         refunds(1);
         CompletableFuture<Void> end = new CompletableFuture<>();
         receiver.behaviour = Receiver.after(end);
@@ -158,7 +158,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void retries_unreachable_receiver() throws SQLException {
+    void webhook_is_retried_when_receiver_is_unreachable() throws SQLException {
         refunds(1);
         receiver.close();
         round();
@@ -166,7 +166,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void endless_response_is_not_read() throws SQLException {
+    void webhook_sender_does_not_read_endless_response_body() throws SQLException {
         refunds(1);
         receiver.behaviour = Receiver.endlessly();
         round();
@@ -226,7 +226,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void late_failure_after_takeover_changes_nothing() throws SQLException {
+    void late_delivery_failure_is_ignored_after_another_relay_takes_over() throws SQLException {
         refunds(1);
         DueEvent late = take().getFirst();
         rows.makeDue();

@@ -33,7 +33,7 @@ class RunningRelaysTest {
 
     @Test
     @Timeout(180)
-    void caller_receives_only_own_events_without_logging_secret() throws Exception {
+    void caller_receives_only_own_webhooks_and_secret_is_never_logged() throws Exception {
         try (Receiver receiver = Receiver.open()) {
             receiver.behaviour = Receiver.status(500);
             try (TestLedger ledger = ledger(receiver)) {

@@ -177,7 +177,7 @@ class SignatureTest {
     }
 
     @Test
-    void expired_signature_error_shows_clock_difference() {
+    void error_shows_clock_difference_when_signature_has_expired() {
         assertThat(((Rejected) verifier.verify(order, signed, BODY, NOW.plusSeconds(3_600))).advice())
                 .contains("3600 seconds behind");
         assertThat(((Rejected) verifier.verify(order, signed, BODY, NOW.minusSeconds(3_600))).advice())
@@ -202,7 +202,7 @@ class SignatureTest {
                 "sig1=(",
                 ""
             })
-    void rejects_unsupported_format_despite_correct_secret(String input) {
+    void rejects_unsupported_signature_format_despite_correct_secret(String input) {
         String parameters = input.contains("(") ? input.substring(input.indexOf('(')) : input;
         String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.signatureBase(parameters)));
         Headers headers = new Headers(input, "sig1=:" + bytes + ":");
@@ -221,7 +221,7 @@ class SignatureTest {
             "shop"           | shop                   | keyid must be a string
             "shop"           | "other"                | check keyid and the secret
             """)
-    void error_explains_what_is_wrong(String right, String wrong, String rule) {
+    void error_explains_why_signature_is_invalid(String right, String wrong, String rule) {
         Headers headers = new Headers(signed.input().replace(right, wrong), signed.signature());
 
         assertThat(((Rejected) verifier.verify(order, headers, BODY, NOW)).advice())

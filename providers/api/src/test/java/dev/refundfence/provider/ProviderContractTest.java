@@ -62,7 +62,7 @@ class ProviderContractTest {
 
     @ParameterizedTest
     @MethodSource("wrong")
-    void invalid_contract_error_includes_configuration_key(Wrong wrong) {
+    void error_identifies_invalid_provider_setting(Wrong wrong) {
         assertThatThrownBy(wrong.made())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(
@@ -71,7 +71,7 @@ class ProviderContractTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, -1, Double.NaN, Double.POSITIVE_INFINITY})
-    void rejects_zero_or_infinite_rate(double rate) {
+    void rejects_zero_or_infinite_rate_limit(double rate) {
         assertThatThrownBy(() -> new HttpLimits(OK, OK, rate)).hasMessageStartingWith("requests-per-second must ");
     }
 
@@ -86,7 +86,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void resend_must_arrive_before_key_expires() {
+    void resend_must_reach_provider_before_idempotency_key_expires() {
         Duration margin = Duration.ofSeconds(2 + 6 + 3600);
 
         assertThat(resending(Resend.REPLAYS_ACCEPTED).resendMargin()).isEqualTo(margin);
@@ -96,12 +96,12 @@ class ProviderContractTest {
     }
 
     @Test
-    void lookup_timeout_scales_with_request_count() {
+    void lookup_timeout_grows_with_number_of_http_requests() {
         assertThat(resending(Resend.REPLAYS_ACCEPTED).exchangeTimeout(3)).isEqualTo(Duration.ofSeconds(18));
     }
 
     @Test
-    void undocumented_guarantee_uses_safe_default() {
+    void provider_without_documented_guarantees_gets_safest_defaults() {
         assertThat(ProviderContract.NO_GUARANTEES.resendWindow()).isZero();
         assertThat(ProviderContract.NO_GUARANTEES.lookup().findsWithoutId()).isFalse();
         assertThat(ProviderContract.NO_GUARANTEES.timeLimits().maxInFlight()).isEqualTo(Duration.ofHours(1));

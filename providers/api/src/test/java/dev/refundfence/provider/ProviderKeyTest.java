@@ -33,7 +33,7 @@ class ProviderKeyTest {
         "shop, Refund-1, oun7yzwp2tgufzzolnfvyzuronvqdzqdn2vlc3tlguqnqlsqrnvq",
         "a, b, lgzhdlq3xsy5ghkbskmbp5frn62dt22pgfjawwwr2xhjreqkoe4a"
     })
-    void known_test_vectors_are_unchanged(String caller, String operationKey, String expected) {
+    void idempotency_keys_match_known_test_vectors(String caller, String operationKey, String expected) {
         assertThat(key(caller, operationKey, ProviderKey.MAX_LENGTH)).hasToString(expected);
     }
 
@@ -46,12 +46,12 @@ class ProviderKeyTest {
     }
 
     @Test
-    void provider_with_longer_limit_gets_full_key() {
+    void idempotency_key_is_not_shortened_if_provider_allows_its_length() {
         assertThat(key("shop", "refund-1", 255)).isEqualTo(key("shop", "refund-1", ProviderKey.MAX_LENGTH));
     }
 
     @Test
-    void rejects_provider_with_too_short_key_limit() {
+    void rejects_provider_whose_maximum_key_length_is_too_short() {
         assertThatThrownBy(() -> key("shop", "refund-1", 15))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a provider key needs at least 16 characters, not 15");
@@ -70,7 +70,7 @@ class ProviderKeyTest {
     }
 
     @Test
-    void caller_and_key_boundary_is_unambiguous() {
+    void different_caller_and_key_with_same_concatenation_get_different_keys() {
         assertThat(key("ab", "c", 52)).isNotEqualTo(key("a", "bc", 52));
     }
 

@@ -27,13 +27,13 @@ class RefundListSearchTest {
     private static final Money AMOUNT = new Money(1500, "EUR");
 
     @Test
-    void key_identifies_refund_among_equal_amounts() {
+    void idempotency_key_identifies_our_refund_among_refunds_of_equal_amount() {
         assertThat(whole(null, named("re_9", "another's"), named("re_1", OURS.value()), nameless("re_3", 1500)))
                 .isEqualTo(new Succeeded("re_1"));
     }
 
     @Test
-    void provider_id_identifies_refund_without_key() {
+    void provider_refund_id_identifies_refund_that_has_no_idempotency_key() {
         assertThat(whole("re_3", nameless("re_2", 1500), nameless("re_3", 1500)))
                 .isEqualTo(new Succeeded("re_3"));
     }
@@ -46,7 +46,7 @@ class RefundListSearchTest {
     }
 
     @Test
-    void ignores_refund_of_another_operation() {
+    void ignores_refund_with_different_idempotency_key() {
         assertThat(whole(null)).isInstanceOf(NotFound.class);
         assertThat(whole(null, named("re_9", "another's"))).isInstanceOf(NotFound.class);
         assertThat(whole(null, nameless("re_2", 1400))).isInstanceOf(NotFound.class);
@@ -63,7 +63,7 @@ class RefundListSearchTest {
     }
 
     @Test
-    void ignores_failed_refund_without_reference() {
+    void ignores_failed_refund_that_has_no_idempotency_key() {
         ListedRefund failed =
                 new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"), null, null);
         assertThat(whole(null, failed)).isInstanceOf(NotFound.class);
@@ -76,7 +76,7 @@ class RefundListSearchTest {
     }
 
     @Test
-    void partial_list_cannot_prove_absence() {
+    void incomplete_list_cannot_prove_that_refund_does_not_exist() {
         assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(named("re_1", OURS.value()))))
                 .contains(new Succeeded("re_1"));
         assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(nameless("re_2", 1500))))

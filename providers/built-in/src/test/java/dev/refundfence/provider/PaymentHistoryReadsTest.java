@@ -75,7 +75,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
-    void total_with_pending_refund_is_unknown(String name) throws Exception {
+    void refunded_total_is_unknown_while_dashboard_refund_is_pending(String name) throws Exception {
         start(name);
         fake.refundInDashboard(payment, PART.minor());
         fake.setStatusOfAllRefunds(payment, "pending");
@@ -85,7 +85,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
-    void total_is_unknown_if_refund_fails_during_read(String name) throws Exception {
+    void refunded_total_is_unknown_if_refund_fails_while_fetching_payment(String name) throws Exception {
         start(name);
         fake.refundInDashboard(payment, PART.minor());
         fake.setStatusOfAllRefunds(payment, "pending");
@@ -96,7 +96,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
-    void additional_capture_raises_amount(String name) throws Exception {
+    void additional_capture_increases_captured_amount(String name) throws Exception {
         start(name);
         fake.captureFirstPart(payment, PART.minor(), WHOLE.minor(), WHOLE.currency());
         assertThat(gateway.findPayment(payment).captured()).isEqualTo(PART);
@@ -123,7 +123,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
-    void failure_webhook_identifies_external_refund(String name) throws IOException {
+    void webhook_identifies_failed_refund_made_by_another_system(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
         fake.failAllRefunds(payment);
@@ -150,7 +150,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void distrusts_stripe_total_after_dispute_or_partial_capture() throws Exception {
+    void stripe_refunded_total_is_unknown_after_dispute_or_partial_capture() throws Exception {
         start("stripe");
         fake.dispute(payment, "lost");
         ((FakeStripe) fake).capturePartWithRestAsRefund("pi_part", 6_000, 4_000, "eur");
@@ -160,7 +160,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void failed_stripe_charge_or_refund_is_not_payment() throws IOException {
+    void id_of_failed_stripe_charge_or_of_refund_finds_no_payment() throws IOException {
         start("stripe");
         String attempt = ((FakeStripe) fake).addFailedCharge(payment);
 
@@ -190,7 +190,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void stripe_charge_without_intent_shows_seller_transfer() throws IOException {
+    void transfer_to_seller_is_detected_on_charge_without_payment_intent() throws IOException {
         start("stripe");
         ((FakeStripe) fake).captureDestinationCharge("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
 

@@ -50,7 +50,7 @@ class RefundLabelsTest {
     }
 
     @Test
-    void labels_are_sent_only_when_configured() {
+    void refund_metadata_is_sent_to_provider_only_when_configured() {
         assertThat(sendRequest(account("", ""), FIELDS, 100).sentRequest())
                 .doesNotContain("pay-7", "A-1001")
                 .doesNotContainIgnoringCase("return");
@@ -66,7 +66,7 @@ class RefundLabelsTest {
     }
 
     @Test
-    void refunds_succeed_with_long_or_unusual_labels() {
+    void refunds_succeed_with_long_or_unusual_metadata() {
         TestAccount account = account("metadata.order", "true");
         String odd = "退\"款\\:/&=\r\n\u2028😀".repeat(60);
 
@@ -87,7 +87,7 @@ class RefundLabelsTest {
     }
 
     @Test
-    void stored_request_survives_settings_change_but_not_tampering() {
+    void stored_request_stays_valid_after_settings_change_but_not_after_tampering() {
         List<TestAccount> accounts =
                 List.of(account("", ""), account("metadata.order", "true"), account("operation-key", "false"));
 

@@ -107,7 +107,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void preview_shows_remaining_daily_limit() {
+    void preview_shows_remaining_daily_refund_limit() {
         check();
         assertThat(ann.open(page).text()).contains("batches for shop can refund up to €3.00 more today");
 
@@ -116,7 +116,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void unnamed_batch_is_linked_by_number() {
+    void link_to_unnamed_batch_shows_batch_number() {
         var file = new BatchUploads.FileInfo(StoreFixture.SHOP, null, "", List.of("payment_id"), ",");
         List<BatchLine> lines =
                 List.of(new BatchLine.Invalid(2, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
@@ -158,7 +158,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void cancel_needs_reconfirmation_after_batch_is_approved() {
+    void cancel_must_be_confirmed_again_if_batch_was_approved_meanwhile() {
         check();
         DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
         assertThat(bob.open(page).send("/desk/batch/approve").text()).contains("0 of 1 refunded", "Expected to finish");
@@ -171,7 +171,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void stale_page_cannot_resume_newer_pause() {
+    void outdated_page_cannot_resume_batch_that_was_paused_again() {
         check();
         bob.open(page).send("/desk/batch/approve");
         DeskClient.Page first = pauseAs(bob);
@@ -222,7 +222,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void unapproved_preview_is_cancelled_after_one_week() {
+    void unapproved_batch_is_cancelled_after_one_week() {
         check();
         DeskClient.Page preview = bob.open(page);
         set("changed_at = changed_at - INTERVAL 6 DAY");
@@ -283,7 +283,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void unconfirmed_lines_can_be_checked_again_and_confirmed() {
+    void batch_lines_with_unconfirmed_warnings_can_be_resubmitted() {
         long tickets = uploadWithWarnings();
         bob.open("/desk/batch/approve?id=" + tickets + "&confirm=REPEATS_LINE").send("/desk/batch/approve");
         submitLines();

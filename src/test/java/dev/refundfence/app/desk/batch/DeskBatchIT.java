@@ -49,7 +49,7 @@ class DeskBatchIT {
     }
 
     @Test
-    void mass_refund_needs_one_approval_and_one_top_up() throws IOException {
+    void large_batch_completes_after_one_approval_and_balance_top_up() throws IOException {
         List<String> tickets = keys("festival-", 80);
         tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 8_950, "eur"));
         scene.refunded("festival-early", new Money(4_000, "EUR"), "asked by phone");

@@ -49,7 +49,7 @@ class LinePagesTest {
     }
 
     @Test
-    void single_search_match_opens_batch_line() {
+    void search_with_one_match_opens_that_batch_line() {
         long id = file.start();
         assertThat(search(email).text()).contains(name, "€15.00", "is approved, but has not been sent yet.");
 
@@ -72,7 +72,7 @@ class LinePagesTest {
     }
 
     @Test
-    void payment_page_warns_of_waiting_batch_line() {
+    void payment_page_warns_of_refund_waiting_in_batch() {
         file.start();
 
         Page page = search(payment);
@@ -88,7 +88,7 @@ class LinePagesTest {
     }
 
     @Test
-    void refund_page_mentions_waiting_batch_line_of_same_payment() {
+    void refund_page_mentions_upcoming_batch_refund_of_same_payment() {
         long refund = store.accepted(payment);
         assertThat(ann.open(desk.page("refund", refund)).text()).doesNotContain("Another refund of");
         store.cancels.cancel(desk.key(refund));
@@ -117,7 +117,7 @@ class LinePagesTest {
     }
 
     @Test
-    void line_cancellation_appears_in_audit_log() {
+    void cancelling_batch_line_appears_in_audit_log() {
         Page withdrawn = ann.open(pageOf(file.start(), 1)).send(WITHDRAW, "reason", "voucher for " + payment);
 
         assertThat(withdrawn.text())
@@ -130,7 +130,7 @@ class LinePagesTest {
     }
 
     @Test
-    void line_can_be_cancelled_during_preview() {
+    void batch_line_can_be_cancelled_before_batch_starts() {
         Page line = ann.open(pageOf(file.check(), 1));
 
         assertThat(line.text()).contains("It has not been approved or sent", "Cancel this line");
@@ -138,7 +138,7 @@ class LinePagesTest {
     }
 
     @Test
-    void refunded_line_cannot_be_cancelled() {
+    void refunded_batch_line_cannot_be_cancelled() {
         Page waiting = ann.open(pageOf(file.start(), 1));
         file.submitLines();
         Fence fence = store.claimed(refundId());
@@ -153,7 +153,7 @@ class LinePagesTest {
     }
 
     @Test
-    void cancelling_line_requires_role_token_and_reason() {
+    void cancelling_batch_line_requires_role_csrf_token_and_reason() {
         long id = file.start();
         String form = "id=" + id + "&line=1&reason=";
         Visitor reviewer = new Visitor(desk).logIn("ann");
@@ -174,7 +174,7 @@ class LinePagesTest {
     }
 
     @Test
-    void unpaid_lines_show_reason() {
+    void unpaid_batch_lines_show_why_they_were_not_paid() {
         long id = file.line("again-" + key, payment, "", "")
                 .line("typo-" + key, "no-such-payment", "", "")
                 .line(key, payment, "", "")
@@ -186,7 +186,7 @@ class LinePagesTest {
     }
 
     @Test
-    void line_reusing_key_cannot_cancel_other_refund() {
+    void cancelling_batch_line_cannot_cancel_other_refund_with_same_key() {
         long other = store.accepted();
         long id = file.line(desk.key(other).operationKey().value(), payment, "", "")
                 .start();

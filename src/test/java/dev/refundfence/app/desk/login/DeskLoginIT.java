@@ -31,7 +31,7 @@ class DeskLoginIT {
     }
 
     @Test
-    void login_returns_to_link_and_logout_ends_session() {
+    void login_returns_to_requested_page_and_logout_ends_session() {
         try (DeskBrowser ann = DeskBrowser.at(stack.applicationUrl())) {
             ann.open("/desk/zone").enter(new Operator("operator", "wrong")).assertAccessible();
             assertThat(ann.text()).contains("The username or password is incorrect.");

@@ -105,7 +105,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void polling_does_not_extend_session() {
+    void background_polling_does_not_extend_session() {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
         long lastUse = number("SELECT LAST_ACCESS_TIME FROM SPRING_SESSION" + own);
         Visitor polling = copyOf(vera);

@@ -188,7 +188,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void missing_groups_claim_differs_from_empty_claim() {
+    void missing_groups_claim_is_not_treated_as_empty_group_list() {
         issuer.idToken.put("groups", List.of());
         assertThat(logIn().body()).contains("none of your groups has a role");
 
@@ -202,7 +202,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void userinfo_groups_apply_when_refresh_omits_id_token() {
+    void groups_come_from_userinfo_when_refresh_returns_no_id_token() {
         issuer.idToken.remove("groups");
         issuer.userInfo.putAll(Map.of("employee_id", person, "groups", List.of("support", "finance")));
         logIn();
@@ -215,7 +215,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void token_refresh_revokes_lost_role_without_reusing_tokens() {
+    void token_refresh_revokes_role_removed_at_identity_provider() {
         logIn();
         issuer.idToken.put("groups", List.of("finance"));
 
@@ -230,7 +230,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void refresh_without_groups_ends_session_but_keeps_roles() {
+    void token_refresh_without_groups_ends_session_but_keeps_stored_roles() {
         logIn();
         issuer.idToken.remove("groups");
 
@@ -268,7 +268,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void losing_last_group_removes_access_to_all_callers() {
+    void operator_removed_from_last_group_loses_access_to_all_callers() {
         String refund = desk.page("refund", desk.failed());
         issuer.idToken.put("groups", List.of("support", "shop-team"));
         logIn();

@@ -40,7 +40,7 @@ class DayRangeTest {
         "zone, Mars, “zone” filter must be",
         "form, 2026-01-01, unknown filter"
     })
-    void invalid_filter_error_identifies_filter(String name, String value, String rejection) {
+    void error_says_which_filter_is_invalid(String name, String value, String rejection) {
         assertThatThrownBy(() -> days(Map.of(name, value)))
                 .isInstanceOfSatisfying(
                         ProblemException.class,

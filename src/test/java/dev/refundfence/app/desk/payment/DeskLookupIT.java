@@ -83,7 +83,7 @@ class DeskLookupIT {
     }
 
     @Test
-    void failed_lookup_registers_nothing_and_successful_lookup_shows_dispute() {
+    void payment_lookup_registers_nothing_on_failure_and_shows_dispute_on_success() {
         scene.stripe.capture("pi_lookuptaken", 5_000, "eur");
         scene.stripe.capture("pi_lookuplost", 5_000, "eur");
         scene.stripe.dispute("pi_lookuplost", "lost");
@@ -106,7 +106,7 @@ class DeskLookupIT {
     }
 
     @Test
-    void declared_refund_is_not_counted_as_sent_by_us() {
+    void refund_imported_from_previous_system_is_not_counted_as_ours() {
         register("lamp-4", """
                 {"provider":"adyen","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR","earlier_refunds":[
                  {"amount_minor":3000,"operation_key":"old-1","refunded_at":"2020-03-04T05:00:00Z"},

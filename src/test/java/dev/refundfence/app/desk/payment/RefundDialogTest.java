@@ -83,7 +83,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void external_refund_shown_on_page_is_not_flagged_again() {
+    void dashboard_refund_already_shown_to_operator_causes_no_duplicate_warning() {
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
         long shops = desk.store.accepted(payment);
         Page dialog = dialog(payment, "5");
@@ -100,7 +100,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void external_refund_after_preview_blocks_refund() {
+    void dashboard_refund_made_after_preview_blocks_operators_refund() {
         Page dialog = dialog(payment, "5");
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
 
@@ -109,7 +109,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void refund_without_second_approval_warns_of_other_refunds() {
+    void dialog_warns_of_other_refunds_when_no_approver_will_check() {
         assertThat(dialog(payment, "0.30").text()).doesNotContain("has other refunds");
         desk.store.accepted(payment);
 
@@ -146,12 +146,12 @@ class RefundDialogTest {
     }
 
     @Test
-    void refund_previewed_as_needing_approval_still_needs_it() {
+    void refund_still_needs_approval_if_preview_said_it_would() {
         assertThat(confirm(dialog(payment, "1.00"), "alone", "false")).contains(WAITS);
     }
 
     @Test
-    void small_correction_needs_no_second_approval() {
+    void recording_small_manual_payout_needs_no_second_approval() {
         Page page = paymentPage(payment);
         assertThat(page.text()).contains("Corrections of up to €1.00 take effect immediately");
 
@@ -164,7 +164,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void correction_previewed_as_needing_approval_still_needs_it() {
+    void manual_payout_still_needs_approval_if_form_said_it_would() {
         Page saved = paymentPage(payment)
                 .decide("/desk/payment/decide", "record_transfer", "amount", "1", "record_transfer-needs-approval", "");
 
@@ -176,7 +176,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void dismissing_provider_confirmed_refund_shows_warning() {
+    void desk_warns_before_dismissing_refund_that_provider_confirmed() {
         new ReviewFixture(desk.store).outside(payment, 50, true);
 
         assertThat(paymentPage(payment)

@@ -123,7 +123,7 @@ class DeskNewRefundIT {
     }
 
     @Test
-    void approver_sees_other_refunds() {
+    void approver_sees_other_refunds_of_same_payment() {
         shop.capture("order-8002", 10_000, "EUR");
         String waiting = "/desk?cause=held_approval";
         String approval = "/desk/approval?caller=gallery&key=" + ask("order-8002", "40", "0001 \u202E");

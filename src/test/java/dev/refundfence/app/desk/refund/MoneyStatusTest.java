@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class MoneyStatusTest {
 
     @Test
-    void lost_response_is_never_shown_as_not_refunded() {
+    void refund_with_unknown_outcome_is_never_shown_as_not_refunded() {
         for (HoldReason hold : HoldReason.values()) {
             assertThat(held(hold).sent("unknown").status()).isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
         }
@@ -39,7 +39,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void review_after_lost_response_warns_against_closing_refund() {
+    void review_page_warns_against_closing_refund_with_unknown_outcome() {
         String warning = "Do not mark this refund as failed";
 
         assertThat(inReview(ReviewReason.CHECK_PAYMENT).summary().nextStep()).doesNotContain(warning);
@@ -69,7 +69,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void lost_dispute_does_not_suggest_paying_customer() {
+    void desk_does_not_suggest_paying_customer_after_lost_dispute() {
         SampleRefund lost = paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500);
         SampleRefund partly = failed("card_closed").withOtherMoney(OutflowKind.DISPUTE, 1499);
 
@@ -92,7 +92,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void queued_refund_time_is_labeled_as_estimate() {
+    void expected_time_of_queued_refund_is_labeled_as_estimate() {
         var place = new QueuePosition(3_000, SampleRefund.NOW.plusSeconds(120));
 
         assertThat(ready().with(it -> it.place = place).summary().when())
@@ -108,7 +108,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void settlement_line_warns_but_is_not_provider_confirmation() {
+    void refund_listed_only_in_settlement_file_is_not_shown_as_confirmed() {
         RefundViewModel view = inReview(ReviewReason.AMOUNT_MISMATCH)
                 .observed("send", "mismatch", null, 1501)
                 .observed("event", "mismatch", null, 7)
@@ -147,7 +147,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void form_prefills_only_single_provider_confirmed_refund() {
+    void review_form_is_prefilled_only_when_provider_confirmed_one_refund() {
         SampleRefund proven = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1510);
         assertThat(DecisionForm.prefilledFor(proven.view()))
                 .extracting(DecisionForm::providerRefundId, DecisionForm::amount)
@@ -163,7 +163,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void duplicate_question_waits_until_external_refund_is_confirmed() {
+    void operator_is_asked_about_duplicate_only_after_dashboard_refund_is_confirmed() {
         SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
@@ -176,7 +176,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void finished_refund_of_disputed_payment_promises_no_retry() {
+    void desk_promises_no_retry_for_finished_refund_of_disputed_payment() {
         SampleRefund rejected = failed("exceeds_refundable").with(it -> it.isDisputed = true);
 
         assertThat(rejected.summary().when()).contains("will not be sent").doesNotContain("resume");

@@ -61,7 +61,7 @@ class RefundPageTest {
     }
 
     @Test
-    void samples_cover_every_status() {
+    void sample_refunds_cover_every_status() {
         assertThat(REFUNDS.values().stream().map(SampleRefund::status)).contains(MoneyStatus.values());
     }
 
@@ -110,7 +110,7 @@ class RefundPageTest {
     }
 
     @Test
-    void review_never_advises_repeating_provider_lookup() {
+    void review_page_never_advises_repeating_provider_lookup() {
         for (ReviewReason reason : ReviewReason.values()) {
             assertThat(typical(reason).summary().nextStep())
                     .doesNotContainPattern("(?i)(ask|check with) (the provider )?again");
@@ -119,7 +119,7 @@ class RefundPageTest {
 
     @ParameterizedTest
     @EnumSource
-    void review_shows_its_details(ReviewReason reason) {
+    void page_of_refund_in_review_shows_review_details(ReviewReason reason) {
         assertThat(text(typical(reason), Language.ENGLISH)).contains("The details of the review");
     }
 

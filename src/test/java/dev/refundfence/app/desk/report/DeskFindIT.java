@@ -116,7 +116,7 @@ class DeskFindIT {
     }
 
     @Test
-    void refund_status_takes_one_search_and_one_click() {
+    void finding_refund_status_takes_one_search_and_one_click() {
         String answer = "What you can tell the customer";
         for (String held : List.of(" Mei.Lin@example.com ", "order-7731", ARN, "regular@example.com")) {
             viewer.open("/desk/find").type("Search for", held).press("Search");

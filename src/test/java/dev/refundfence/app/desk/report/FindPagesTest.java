@@ -41,7 +41,7 @@ class FindPagesTest {
     }
 
     @Test
-    void single_match_opens_and_unknown_id_offers_lookup() {
+    void search_opens_single_match_and_offers_provider_lookup_for_unknown_id() {
         assertThat(search(" " + payment + "\u00a0").select("h1").text()).isEqualTo("Payment " + payment);
 
         var review = new ReviewFixture(store);
@@ -57,7 +57,7 @@ class FindPagesTest {
     }
 
     @Test
-    void order_number_opens_order_unless_it_matches_price() {
+    void searching_order_number_opens_order_unless_number_also_matches_amount() {
         var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-912800");
         store.paymentIntake.register(new Payment(StoreFixture.SHOP, "912800", at, new Money(500, "EUR")));
         assertThat(search("912800").select("h1").text()).isEqualTo("Payment 912800");
@@ -69,7 +69,7 @@ class FindPagesTest {
     }
 
     @Test
-    void common_amount_lists_the_newest_payments() {
+    void searching_for_common_amount_lists_newest_payments() {
         List<String> ids =
                 Stream.generate(() -> store.payment(73_190, "EUR")).limit(21).toList();
 
@@ -81,7 +81,7 @@ class FindPagesTest {
     }
 
     @Test
-    void orders_without_refunds_offer_refund_action() {
+    void search_results_offer_to_refund_orders_without_refunds() {
         var other = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "kiosk-" + payment);
         store.paymentIntake.register(new Payment(new Caller("kiosk"), payment, other, new Money(500, "EUR")));
 
@@ -122,7 +122,7 @@ class FindPagesTest {
     }
 
     @Test
-    void moved_payment_is_found_at_its_new_shop() {
+    void search_finds_payment_moved_to_another_shop() {
         String page = "/desk/payment?caller=shop&id=" + payment;
         assertThat(desk.as("ann")
                         .open(page)

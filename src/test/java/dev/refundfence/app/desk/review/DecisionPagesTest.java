@@ -37,7 +37,7 @@ class DecisionPagesTest {
     private final DeskClient bob = desk.as("bob");
 
     @Test
-    void returned_refund_offers_no_payout_during_dispute() {
+    void desk_offers_no_manual_payout_for_returned_refund_during_dispute() {
         long refund = store.returned(store.closedAsSucceeded().jobId());
         store.rows.backdateSends(refund, "2 HOUR");
         assertThat(ann.open(desk.page("refund", refund)).text()).contains("you do not have the money", TRANSFER);
@@ -97,7 +97,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void partly_paid_refund_offers_to_refund_difference() {
+    void desk_offers_to_refund_remainder_of_partly_paid_refund() {
         long refund = store.accepted();
         // The shop's own other refund pays nothing of this one.
         store.accepted(desk.payment(refund));
@@ -144,7 +144,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void review_can_be_cancelled_only_if_nothing_was_paid() {
+    void refund_in_review_can_be_cancelled_only_if_nothing_was_paid() {
         long unsent = stopByDashboardRefunds(store.accepted(), 1_500);
         long unanswered = store.inReview().jobId();
 
@@ -180,7 +180,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void stale_form_keeps_text_and_resets_choice() {
+    void outdated_decision_form_keeps_typed_text_but_clears_selection() {
         long refund = desk.failed();
         Page form = ann.open(desk.page("refund", refund));
         long later = store.accepted(desk.payment(refund));
@@ -279,7 +279,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void bulk_form_offers_only_bulk_decisions_and_needs_approval() {
+    void bulk_form_offers_limited_decisions_and_needs_second_approval() {
         long refund = store.inReview().jobId();
         String key = desk.key(refund).operationKey().value();
         Page list = ann.open("/desk/many?cause=outcome_unknown");
@@ -300,7 +300,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void possible_duplicates_can_be_confirmed_as_owed_in_bulk() {
+    void operator_can_confirm_in_bulk_that_suspected_duplicates_are_owed() {
         long refund = stopByDashboardRefunds(store.accepted(), 700, 800);
         assertThat(ann.open(desk.page("refund", refund)).offered()).startsWith("already_paid", "both_owed");
         Page list = ann.open("/desk/many?cause=possible_duplicate");
@@ -328,7 +328,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void bulk_recording_of_mismatched_amounts_skips_changed_refunds() {
+    void resolving_amount_mismatches_in_bulk_skips_refunds_that_changed() {
         var reviews = new ReviewFixture(store);
         long more = reviews.provenWrongAmount(1_501);
         long less = reviews.provenWrongAmount(1_400, ReportedRefund.Status.PENDING);

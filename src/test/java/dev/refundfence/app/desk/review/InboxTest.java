@@ -118,7 +118,7 @@ class InboxTest {
     }
 
     @Test
-    void stale_count_of_settlement_differences_is_not_stored() throws IOException {
+    void outdated_recount_does_not_put_resolved_settlement_file_in_inbox() throws IOException {
         long file = settlementFile("re_overtaken");
         Settlements settlements = desk.context.getBean(Settlements.class);
         var differences = new OpenDifferences(store.transactions);
@@ -168,7 +168,7 @@ class InboxTest {
     }
 
     @Test
-    void test_account_is_labeled_on_every_page() {
+    void provider_account_in_test_mode_is_labeled_on_every_page() {
         assertThat(bob.open("/desk/batches").select(".test-account").text()).isEqualTo("Test account: Stripe");
     }
 
@@ -187,7 +187,7 @@ class InboxTest {
     }
 
     @Test
-    void menu_count_is_cached() {
+    void inbox_count_in_menu_is_cached() {
         var counted = new AtomicInteger();
         var nanos = new AtomicLong();
         var menu = new MenuCount(counted::incrementAndGet, nanos::get);

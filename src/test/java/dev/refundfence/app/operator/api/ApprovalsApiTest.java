@@ -69,7 +69,7 @@ class ApprovalsApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vera", "removed"})
-    void former_reviewers_requests_cannot_be_approved(String author) {
+    void request_cannot_be_approved_after_its_author_loses_reviewer_role(String author) {
         var asked = new RefundRequestService.OperatorRefund(
                 "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);

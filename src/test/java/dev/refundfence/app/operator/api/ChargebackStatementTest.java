@@ -30,7 +30,7 @@ class ChargebackStatementTest {
     private final String name = UUID.randomUUID().toString().replace("-", "");
 
     @Test
-    void chargeback_counts_but_stays_open_until_provider_confirms() throws SQLException {
+    void chargeback_is_deducted_but_stays_unreconciled_until_provider_confirms() throws SQLException {
         register(false);
 
         long file = upload(chargeback(1));
@@ -43,7 +43,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_on_fully_refunded_payment_stays_open() throws SQLException {
+    void chargeback_on_fully_refunded_payment_stays_unreconciled() throws SQLException {
         register(true);
 
         long file = upload(row("txn_r", "refund", "re_", "-47.00") + chargeback(1));
@@ -56,7 +56,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_counts_after_won_dispute() throws SQLException {
+    void second_chargeback_is_deducted_after_first_dispute_was_won() throws SQLException {
         register(false);
 
         long file = upload(row("txn_back", "dispute_reversal", "du_", "47.00") + chargeback(1));
@@ -70,7 +70,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_counts_when_first_file_is_missing() throws SQLException {
+    void second_chargeback_is_deducted_even_if_first_was_never_uploaded() throws SQLException {
         register(false);
         upload(row("txn_back", "dispute_reversal", "du_", "47.00"));
         report(Dispute.Status.WON, WHOLE);
@@ -80,7 +80,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissing_first_chargeback_leaves_second_open() throws SQLException {
+    void dismissing_first_chargeback_leaves_second_unreconciled() throws SQLException {
         register(false);
         upload(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "47.00"));
         long file = upload(chargeback(2));
@@ -91,7 +91,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dispute_amount_mismatch_stays_open_until_explained() throws SQLException {
+    void chargeback_with_different_amount_stays_unreconciled_until_operator_explains_it() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(700, "SEK"));
         long file = upload(chargeback(1));
@@ -105,7 +105,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void only_new_chargeback_reopens_dismissed_chargeback() throws SQLException {
+    void dismissed_chargeback_reopens_only_when_new_chargeback_arrives() throws SQLException {
         register(false);
         long file = upload(chargeback(1));
 
@@ -120,7 +120,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissal_for_wrong_payment_does_not_hide_real_chargeback() throws SQLException {
+    void dismissing_chargeback_on_wrong_payment_does_not_hide_real_one() throws SQLException {
         register(false);
         uploadForWrongPayment();
         dismiss();
@@ -132,7 +132,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissal_of_wrong_amount_does_not_hide_real_chargeback() throws SQLException {
+    void dismissing_chargeback_with_wrong_amount_does_not_hide_real_one() throws SQLException {
         register(false);
         upload(chargeback(1).replace("47.00", "0.01"));
         dismiss();
@@ -163,7 +163,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void explaining_wrong_file_does_not_hide_unmatched_chargeback() throws SQLException {
+    void dismissing_chargeback_from_wrong_file_does_not_hide_later_one() throws SQLException {
         long wrong = uploadForWrongPayment();
         String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"wrong file\"}"
                 .formatted(name, ours(wrong).getFirst().path("digest").asString());
@@ -176,7 +176,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_with_conflicting_payment_triggers_payment_lookup() throws SQLException {
+    void chargeback_listed_under_two_payments_triggers_provider_lookup() throws SQLException {
         register(false);
         uploadForWrongPayment();
 
@@ -195,7 +195,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void unregistered_payments_chargeback_is_ignored_unless_id_is_missing() {
+    void chargeback_of_unregistered_payment_is_flagged_only_without_payment_id() {
         assertThat(differences(upload(chargeback(1)))).isEmpty();
 
         String unnamed =
@@ -204,7 +204,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_without_payment_or_chargeback_stays_open() {
+    void chargeback_reversal_that_matches_nothing_stays_unreconciled() {
         String unnamed =
                 HEADER.replace("payment_intent_id", "other") + row("txn_back", "dispute_reversal", "du_", "47.00");
 
@@ -212,7 +212,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void unmatched_chargeback_stays_open_after_partial_reversal() {
+    void unmatched_chargeback_stays_unreconciled_after_partial_reversal() {
         String unnamed = HEADER.replace("payment_intent_id", "other")
                 + chargeback(1)
                 + row("txn_back", "dispute_reversal", "du_", "20.00");
@@ -221,7 +221,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void unmatched_chargeback_and_reversal_cancel_out_by_date() {
+    void unmatched_chargeback_is_offset_by_later_reversal() {
         String header = HEADER.replace("payment_intent_id", "other");
         String back = row("txn_back", "dispute_reversal", "du_", "47.00");
 
@@ -230,7 +230,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void partly_won_dispute_matches_remaining_loss() throws SQLException {
+    void partly_reversed_chargeback_reconciles_with_partly_lost_dispute() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(WHOLE.minor() - 2_000, WHOLE.currency()));
 
@@ -239,7 +239,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void full_loss_matches_chargeback_after_partial_reversal() throws SQLException {
+    void lost_dispute_reconciles_when_partial_reversal_is_charged_back_again() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
@@ -251,7 +251,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void partly_reversed_second_chargeback_stays_open() throws SQLException {
+    void partly_reversed_second_chargeback_stays_unreconciled() throws SQLException {
         register(false);
         report(Dispute.Status.WON, WHOLE);
         String lines = chargeback(1)
@@ -282,7 +282,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void latest_reversal_marks_chargeback_as_possibly_reversed() throws SQLException {
+    void chargeback_is_marked_possibly_reversed_when_newest_entry_is_reversal() throws SQLException {
         register(false);
         String lines = chargeback(1).replace("\n", ",2026-01-01 00:00:00\n")
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n")
@@ -299,7 +299,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void return_reported_only_by_file_stays_open() throws SQLException {
+    void returned_refund_known_only_from_settlement_file_stays_unreconciled() throws SQLException {
         register(false);
 
         assertThat(differences(upload(row("txn_back", "refund_failure", "re_", "47.00"))))

@@ -126,12 +126,12 @@ class EventsApiTest {
                 "{\"reason\":\"r\"}|400 body_invalid",
                 "{\"event_ids\":[null],\"reason\":\"r\"}|200 ",
             })
-    void request_without_events_or_reason_is_rejected(String body, String answer) {
+    void resend_request_without_events_or_reason_is_rejected(String body, String answer) {
         assertThat(fixture.as("ann").post(REDRIVE, body).brief().strip()).isEqualTo(answer.strip());
     }
 
     @Test
-    void unknown_state_is_rejected() {
+    void filtering_events_by_unknown_state_is_rejected() {
         assertThat(fixture.as("vera").get("/operator/v1/events?state=lost").brief())
                 .isEqualTo("400 parameter_invalid");
     }

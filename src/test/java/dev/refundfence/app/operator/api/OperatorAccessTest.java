@@ -114,7 +114,7 @@ class OperatorAccessTest {
     }
 
     @Test
-    void numbers_must_be_plain_digits() {
+    void numeric_parameters_must_be_plain_digits() {
         assertThat(fixture.as("rita").get("/operator/v1/reviews?limit=0x10").status())
                 .isEqualTo(400);
         assertThat(fixture.as("rita").get("/operator/v1/reviews?limit=1%202").status())

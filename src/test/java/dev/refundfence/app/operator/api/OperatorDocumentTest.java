@@ -38,7 +38,7 @@ class OperatorDocumentTest {
     }
 
     @Test
-    void fixture_includes_every_controller() {
+    void test_fixture_includes_every_controller() {
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(RestController.class));
 

@@ -18,7 +18,7 @@ class OutflowsApiTest {
     private final String payment = "/operator/v1/payments/desk-shop/pay-" + key;
 
     @Test
-    void refund_is_shown_with_its_external_money() {
+    void refund_details_include_money_returned_outside_this_service() {
         fixture.providerPaid(key, "outside-" + key, 900, false);
 
         JsonNode shown = fixture.as("vera").refund(key).body();
@@ -39,7 +39,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void marking_already_paid_requires_only_current_version() {
+    void marking_refund_already_paid_requires_its_current_version() {
         OperatorHttpClient ann = fixture.as("ann");
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
@@ -59,7 +59,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void rejected_manual_payout_counts_until_two_operators_dismiss_it() {
+    void rejected_manual_payout_reduces_balance_until_two_operators_dismiss_it() {
         long proposal = resolvePayment("record_transfer", "\"moved_minor\":300").id();
 
         assertThat(fixture.as("bob")
@@ -85,7 +85,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void difference_closes_after_two_operators_accept_it() {
+    void two_operators_can_accept_that_failed_refund_was_paid_anyway() {
         fixture.as("bob")
                 .approve(fixture.as("ann").resolve(key, "confirm_nothing_moved").id(), "release 9.00 TWD");
         fixture.providerPaid(key, "late-" + key, 900, true);
@@ -106,7 +106,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void rejecting_requires_reason_and_more_than_viewer_role() {
+    void rejecting_proposal_requires_reason_and_is_forbidden_for_viewers() {
         String version =
                 fixture.as("vera").get(payment).body().required("version").asString();
         String body = OperatorHttpClient.resolution(version, "record_transfer", "\"moved_minor\":100");

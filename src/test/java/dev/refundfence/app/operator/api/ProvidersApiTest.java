@@ -47,7 +47,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void resume_with_outdated_pause_is_rejected() {
+    void resume_is_rejected_if_provider_was_paused_again_meanwhile() {
         put("rita", "{\"sends_paused\":true,\"reason\":\"maintenance\"}");
         String stale = resume(LEDGER);
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"it pays twice\"}");
@@ -79,7 +79,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void lowered_rate_is_shown_beside_the_limit() {
+    void response_shows_throttled_request_rate_and_configured_limit() {
         assertThat(put("ann", "{\"requests_per_second\":25,\"reason\":\"their limit\"}")
                         .body()
                         .toString())
@@ -123,7 +123,7 @@ class ProvidersApiTest {
                 "ann | {\"requests_per_second\":-1,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"requests_per_second\":1e9,\"reason\":\"r\"} | 400 body_invalid",
             })
-    void invalid_change_is_rejected(String operator, String body, String answer) {
+    void invalid_change_to_provider_settings_is_rejected(String operator, String body, String answer) {
         assertThat(put(operator, body).brief()).isEqualTo(answer);
     }
 
@@ -134,7 +134,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void removed_provider_can_still_be_resumed() {
+    void provider_removed_from_configuration_can_still_be_resumed() {
         fixture.sql
                 .sql("INSERT INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
                         + " VALUES ('old-bank', TRUE, 'ann', UTC_TIMESTAMP(6))")

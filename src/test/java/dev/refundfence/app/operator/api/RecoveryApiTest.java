@@ -56,7 +56,8 @@ class RecoveryApiTest {
                 "               | ann  | /end   | {\"outcome\":\"nothing_lost\",\"reason\":\"r\"} | 409 recovery_command_rejected",
                 "result_missing | ann  | /end   | {\"outcome\":\"nothing_lost\",\"reason\":\"r\"} | 409 recovery_command_rejected"
             })
-    void rejected_command_changes_nothing(String cause, String operator, String path, String body, String expected) {
+    void rejected_recovery_command_changes_nothing(
+            String cause, String operator, String path, String body, String expected) {
         setCause(cause);
         List<Object> before = snapshot();
 
@@ -66,7 +67,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void commands_are_in_the_audit_log() {
+    void recovery_commands_appear_in_audit_log() {
         Response started = fixture.as("ann").post(RECOVERY + "/start", "{\"reason\":\"moving\"}");
         assertThat(started.body().toString())
                 .contains("\"active\":true", "\"cause\":\"operator\"", "\"detail\":\"moving\"", "\"since\":\"20");
@@ -80,7 +81,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void resume_gets_503_but_pause_works() {
+    void recovery_mode_allows_pausing_provider_but_not_resuming_it() {
         setCause("server_changed");
 
         Response resume = fixture.as("ann").put(LEDGER, "{\"sends_paused\":false,\"reason\":\"r\"}");
@@ -92,7 +93,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void nothing_lost_option_is_hidden_after_proven_loss() throws IOException {
+    void status_command_omits_nothing_lost_option_when_data_was_lost() throws IOException {
         assertThat(fixture.command(home, "vera", "recovery", "status")).contains("Recovery mode is off");
 
         setCause("server_changed");
@@ -106,7 +107,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void ending_recovery_requires_exactly_one_outcome() throws IOException {
+    void ending_recovery_requires_stating_whether_data_was_lost() throws IOException {
         setCause("operator");
 
         assertThat(fixture.command(home, "ann", "recovery", "end", "--reason", "r"))

@@ -87,7 +87,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void command_line_cancels_as_an_operator(@TempDir Path home) throws IOException {
+    void operator_can_cancel_refund_from_command_line(@TempDir Path home) throws IOException {
         String key = fixture.unsent(500, "TWD");
 
         assertThat(fixture.command(home, "ann", "cancel", key, "--for-caller", "desk-shop"))
@@ -234,7 +234,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void one_operator_can_confirm_small_proven_refund() {
+    void one_operator_can_resolve_small_refund_that_provider_confirmed() {
         String key = fixture.lookedUp(10, "TWD");
         fixture.paidInReview(key, 10);
 
@@ -245,7 +245,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void confirming_unpaid_fails_refund_and_lookup_needs_no_approval() {
+    void one_operator_can_fail_small_unpaid_refund_or_request_lookup() {
         String small = fixture.lookedUp(10, "TWD");
         String large = fixture.lookedUp(1_000_000, "TWD");
 
@@ -258,7 +258,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void amount_above_limit_or_without_limit_needs_second_approval() {
+    void second_approval_is_needed_above_limit_or_when_none_is_configured() {
         String large = fixture.lookedUp(11, "TWD");
         String other = fixture.lookedUp(1, "EUR");
         fixture.paidInReview(large, 11);
@@ -326,7 +326,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void rejects_decisions_on_outdated_review() {
+    void rejects_decision_if_refund_changed_since_operator_viewed_it() {
         String key = fixture.lookedUp(5000, "TWD");
         long proposed = confirm("ann", key).id();
         String seen = fixture.as("bob").version(key);
@@ -341,7 +341,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void rejects_early_unpaid_confirmation_and_resend_with_expired_key() {
+    void rejects_marking_unpaid_too_early_and_resending_after_key_expiry() {
         String early = fixture.lookedUp(5, "TWD");
         fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
         String old = fixture.lookedUp(5, "TWD");
@@ -355,7 +355,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void rejects_provider_refund_id_of_another_refund() {
+    void rejects_provider_refund_id_that_belongs_to_another_refund() {
         String mine = fixture.lookedUp(50, "TWD");
         String other = fixture.lookedUp(5, "TWD");
         fixture.as("bob").approve(confirm("ann", mine).id(), "book 0.50 TWD");
@@ -367,7 +367,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void approval_must_match_latest_proposal_and_shown_effect() {
+    void approval_must_match_latest_proposal_as_shown_to_approver() {
         String key = fixture.lookedUp(5000, "TWD");
         OperatorHttpClient bob = fixture.as("bob");
         long seen = confirm("ann", key).id();

@@ -43,7 +43,7 @@ class SettlementTest {
     Path home;
 
     @Test
-    void settlement_line_reopens_review_of_matching_refund() {
+    void refund_in_review_is_rechecked_when_settlement_file_lists_it() {
         String key = fixture.inReview(900, "TWD");
 
         upload(line(fixture.providerKey(key), 900, "succeeded"));
@@ -54,7 +54,7 @@ class SettlementTest {
     }
 
     @Test
-    void repeated_file_or_line_adds_no_new_evidence() {
+    void uploading_same_settlement_line_twice_stores_it_once() {
         String key = fixture.inReview(900, "TWD");
         String line = line(fixture.providerKey(key), 900, "succeeded");
         long first = upload(line);
@@ -95,7 +95,7 @@ class SettlementTest {
     }
 
     @Test
-    void one_operator_cannot_occupy_both_upload_slots() throws SQLException {
+    void one_operator_cannot_run_two_uploads_concurrently() throws SQLException {
         String first = HEADER + lines("ann-first-", 1);
         String second = HEADER + lines("ann-second-", 1);
         String colleagues = HEADER + lines("bob-", 1);
@@ -118,7 +118,7 @@ class SettlementTest {
     }
 
     @Test
-    void line_with_different_amount_is_mismatch() {
+    void settlement_line_with_different_amount_is_reported_as_mismatch() {
         String key = fixture.inReview(900, "TWD");
 
         upload(line(fixture.providerKey(key), 800, "succeeded"));
@@ -127,7 +127,7 @@ class SettlementTest {
     }
 
     @Test
-    void unmatched_line_stays_listed_until_explained() throws IOException {
+    void unmatched_settlement_line_stays_listed_until_operator_explains_it() throws IOException {
         Path file = file(HEADER + line("nobodys-key", 900, "returned"));
         assertThat(reconcile(file))
                 .contains("[not_in_books]: 1, of which 1 open", "re_nobodys-key", "9.00 TWD", "exit 1");
@@ -197,7 +197,7 @@ class SettlementTest {
     }
 
     @Test
-    void file_without_known_refunds_requires_force() throws IOException {
+    void file_matching_no_known_refund_requires_force_option() throws IOException {
         Path file = file(HEADER + lines("foreign", 20));
 
         assertThat(reconcile(file)).contains("from another account", "add --force", "exit 2");
@@ -208,7 +208,7 @@ class SettlementTest {
     }
 
     @Test
-    void wrong_option_or_refund_count_stores_nothing() throws IOException {
+    void upload_with_wrong_option_or_refund_count_stores_nothing() throws IOException {
         Path file = file(HEADER + lines("counted", 3));
 
         assertThat(reconcile(file, "--since", "monday")).contains("--since must be", "exit 2");

@@ -51,7 +51,7 @@ class StatementTest {
 
     @ParameterizedTest
     @CsvSource({"STRIPE,acct_1/test", "ADYEN,ShopEU", "PAYPAL,SHOPPAYPAL123"})
-    void reports_each_seeded_difference_by_type(SampleFormat format, String account, @TempDir Path folder)
+    void reconciliation_reports_each_type_of_discrepancy(SampleFormat format, String account, @TempDir Path folder)
             throws IOException, SQLException {
         SeededDay day = new SeededDay(format, format.word(), account);
         Path file = folder.resolve("report.csv");
@@ -65,7 +65,7 @@ class StatementTest {
     }
 
     @Test
-    void recognizes_refund_returned_before_being_recorded_as_paid() throws SQLException {
+    void reconciles_refund_that_bank_returned_before_we_recorded_success() throws SQLException {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
                 INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state, proven)
@@ -80,7 +80,7 @@ class StatementTest {
     }
 
     @Test
-    void detects_duplicate_entry_but_allows_overlapping_reports() throws SQLException {
+    void detects_duplicate_entry_but_allows_overlapping_settlement_files() throws SQLException {
         book("lap", "succeeded", TEN_EUROS, 3);
         long balance = upload(refund("txn_lap", "lap", 3));
         long payout = upload(charge(4) + refund("txn_lap", "lap", 3));
@@ -91,7 +91,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_is_eventually_reported_missing_until_file_lists_it() throws SQLException {
+    void refund_absent_from_settlement_files_is_eventually_reported_missing() throws SQLException {
         book("slow-old", "succeeded", TEN_EUROS, 8);
         book("slow-young", "succeeded", TEN_EUROS, 6);
         book("slow-later", "succeeded", TEN_EUROS, 4);
@@ -130,7 +130,7 @@ class StatementTest {
     }
 
     @Test
-    void failed_refund_stays_open_until_file_shows_return() {
+    void failed_refund_settled_as_paid_is_flagged_until_money_returns() {
         long paid = upload(refund("txn_out", "undone", 2));
         assertThat(differences(paid, "undone")).containsExactly("not_in_books open");
 
@@ -140,7 +140,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_split_across_settlement_batches_is_one_difference() throws SQLException {
+    void refund_split_across_settlement_batches_is_reported_as_one_discrepancy() throws SQLException {
         book("far", "succeeded", TEN_EUROS, 2);
         String between = IntStream.range(0, SettlementFiles.CHUNK_SIZE / 2)
                 .mapToObj(i -> refund("txn_out" + i, "gap" + i, 2) + "txn_in" + i + ",,refund_failure,re_gap" + i
@@ -153,7 +153,7 @@ class StatementTest {
     }
 
     @Test
-    void explanation_applies_only_to_difference_reviewer_saw() throws SQLException {
+    void operators_explanation_stops_applying_when_discrepancy_changes() throws SQLException {
         book("told", "succeeded", new Money(1_001, "EUR"), 2);
         long file = upload(refund("txn_told", "told", 2));
         String path = PATH + file + "/explanations";
@@ -178,7 +178,8 @@ class StatementTest {
 
     @ParameterizedTest
     @CsvSource({"failed,not_in_books open", "returned,came_back open"})
-    void handwritten_line_does_not_hide_real_payout(String status, String difference) throws SQLException {
+    void handwritten_settlement_file_cannot_hide_refund_in_providers_file(String status, String difference)
+            throws SQLException {
         String name = "silenced-" + status;
         book(name, "failed", TEN_EUROS, 2);
         String plain =
@@ -194,7 +195,7 @@ class StatementTest {
     }
 
     @Test
-    void detects_wrong_amount_or_duplicate_in_returns() throws SQLException {
+    void detects_returned_refund_listed_twice_or_with_wrong_amount() throws SQLException {
         book("short", "returned", TEN_EUROS, 3);
         book("double", "returned", TEN_EUROS, 3);
 
@@ -212,7 +213,7 @@ class StatementTest {
     }
 
     @Test
-    void reports_missing_return_of_refund_from_earlier_period() throws SQLException {
+    void reports_old_refund_whose_return_is_missing_from_settlement_file() throws SQLException {
         book("ancient", "returned", TEN_EUROS, 90);
         fixture.sql
                 .sql(
@@ -255,7 +256,7 @@ class StatementTest {
     }
 
     @Test
-    void file_stored_before_crash_is_processed_without_reupload() {
+    void settlement_file_stored_before_crash_is_processed_without_reupload() {
         long stored = crashAfterFirstLine("stored", 1, "re_left");
         files.markStored(stored);
 

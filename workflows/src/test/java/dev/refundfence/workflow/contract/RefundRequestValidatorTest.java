@@ -50,7 +50,7 @@ class RefundRequestValidatorTest {
     }
 
     @Test
-    void wire_form_round_trips() {
+    void request_is_unchanged_after_conversion_to_wire_format_and_back() {
         RefundRequest all = withAmounts(null, true, 5000L)
                 .withText("broken", Map.of("order", "7"), Map.of("reverse_transfer", true), null)
                 .withPayment(PaymentRequest.of("stripe", "pi_1", 5000, "EUR"));

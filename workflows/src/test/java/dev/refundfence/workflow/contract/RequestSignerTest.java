@@ -65,7 +65,7 @@ class RequestSignerTest {
     }
 
     @Test
-    void removing_encrypted_text_invalidates_signature() {
+    void removing_encrypted_data_from_request_invalidates_signature() {
         assertThat(SIGNER.hasSigned(SIGNER.sign(WITH_EVERY_FIELD).withText(null, null, null, null)))
                 .isFalse();
     }

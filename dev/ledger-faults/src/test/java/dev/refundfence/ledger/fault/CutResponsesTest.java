@@ -31,7 +31,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void dropped_response_sends_nothing_but_money_moves() throws IOException {
+    void ledger_moves_money_even_when_its_response_is_dropped() throws IOException {
         client.plan("{'do':'cut_response','for_key':'refund-1','times':1}");
         assertThat(rawRefund("refund-1")).isEmpty();
         assertThat(client.balance()).isEqualTo(600);
@@ -44,7 +44,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void retry_after_dropped_response_is_replayed() {
+    void retry_after_dropped_response_returns_original_result() {
         client.plan("{'do':'cut_response','for_key':'refund-1','times':1}");
         assertThatThrownBy(() -> client.refund("refund-1")).isInstanceOf(UncheckedIOException.class);
         assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
@@ -53,7 +53,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void drops_every_third_response_excluding_replays() {
+    void drops_every_third_response_not_counting_repeated_requests() {
         client.plan("{'do':'cut_response','every':3}");
         List<Integer> cut = new ArrayList<>();
         for (int i = 1; i <= 5; i++) {
@@ -67,7 +67,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void empty_plan_disables_faults() {
+    void empty_fault_plan_turns_off_fault_injection() {
         client.plan("{'do':'cut_response','every':1}");
         assertThat(isCut("refund-1")).isTrue();
         client.plan("");

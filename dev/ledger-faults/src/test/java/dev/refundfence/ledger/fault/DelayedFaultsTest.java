@@ -63,7 +63,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void bounce_reverses_successful_refund() {
+    void simulated_bank_return_reverses_successful_refund() {
         client.plan("{'do':'return','for_key':'" + client.caller().caller() + "','ms':1}");
         String key = client.caller().caller();
         assertThat(client.refund(key).text("status")).isEqualTo("OK");
@@ -73,7 +73,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void forgotten_key_executes_again() {
+    void refund_executes_again_after_ledger_forgets_idempotency_key() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         assertThat(client.refund(key).body().path("replayed").asBoolean()).isFalse();
@@ -85,7 +85,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void forgotten_refund_is_listed_under_placeholder_key() {
+    void refund_is_still_listed_after_ledger_forgets_its_idempotency_key() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
@@ -98,7 +98,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void pending_refund_is_forgotten_only_after_finishing() {
+    void ledger_keeps_idempotency_key_while_refund_is_pending() {
         client.plan("{'do':'pend','for_key':'refund-1','times':1},{'do':'forget_key','for_key':'refund-1','times':1}");
         client.refund("refund-1");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("PENDING");
@@ -110,7 +110,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void concurrent_retries_of_forgotten_key_execute_once_more() {
+    void concurrent_retries_execute_once_more_after_idempotency_key_is_forgotten() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
@@ -122,7 +122,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void key_is_remembered_until_its_expiry() {
+    void idempotency_key_is_remembered_until_it_expires() {
         client.plan("{'do':'forget_key','for_key':'refund-1','ms':3600000}");
         client.refund("refund-1");
         assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
@@ -130,7 +130,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void movements_distinguish_keys_with_same_prefix() {
+    void money_moved_is_counted_separately_for_keys_with_same_prefix() {
         String key = client.caller().caller();
         String far = key + "x".repeat(100);
         client.plan("{'do':'forget_key','for_ref_tx':'pay-1'}");

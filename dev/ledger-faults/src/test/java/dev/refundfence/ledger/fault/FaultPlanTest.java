@@ -42,7 +42,7 @@ class FaultPlanTest {
             {'do':'wrong_amount','every':1,'by_minor':'1'}       | the field faults.[0].by_minor is missing or must be
             {'do':'answer_500','evry':1}                         | the field faults.[0].evry is not known
             """)
-    void unknown_fault_error_includes_its_name(String fault, String rejection) {
+    void error_includes_name_of_unknown_fault(String fault, String rejection) {
         assertThatThrownBy(() -> plan("{'faults':[" + fault + "]}"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining(rejection);

@@ -79,7 +79,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void wrong_amount_is_reported_but_not_recorded() {
+    void injected_wrong_amount_appears_in_response_but_not_in_ledger() {
         client.plan("{'do':'wrong_amount','for_key':'refund-1','by_minor':-1}");
         Response response = client.refund("refund-1");
         assertThat(response.number("amount_minor")).isEqualTo(99);
@@ -107,7 +107,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void clearing_plan_skips_remaining_delays() {
+    void removing_faults_skips_remaining_injected_delays() {
         String delay = "{'do':'delay_before','for_key':'refund-1','ms':" + LONG + "}";
         client.plan(delay + "," + delay);
         CompletableFuture<Response> slow = inDelay("refund-1");
@@ -116,14 +116,14 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void request_completes_after_delay() {
+    void request_succeeds_after_injected_delay() {
         client.plan("{'do':'delay_before','every':1,'ms':1},{'do':'delay_after','every':1,'ms':1}");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
         assertThat(client.injected()).isEqualTo(1);
     }
 
     @Test
-    void lookups_miss_hidden_refund_until_plan_ends() {
+    void lookups_miss_refund_while_injected_fault_hides_it() {
         client.plan("{'do':'hide','for_key':'refund-1'}");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
         client.refund("refund-2");
@@ -147,7 +147,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void lookups_support_their_own_faults() {
+    void faults_can_be_injected_into_lookups() {
         client.refund("refund-1");
         client.plan("{'do':'answer_500','on':'lookup','for_key':'refund-1','times':1},"
                 + "{'do':'answer_429','on':'lookup','for_key':'refund-1','times':1}");
@@ -162,7 +162,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void lookups_and_lists_report_wrong_amounts() {
+    void injected_wrong_amount_appears_in_lookups_and_lists() {
         client.refund("refund-1");
         client.refund("refund-2");
         client.plan("{'do':'wrong_amount','on':'lookup','for_key':'refund-2'}");
@@ -173,7 +173,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void first_terminal_fault_skips_later_faults() {
+    void only_first_error_is_injected_when_two_faults_match_request() {
         client.plan("{'do':'answer_500','for_key':'refund-1'},{'do':'answer_502','for_key':'refund-1'}");
         assertThat(client.refund("refund-1").status()).isEqualTo(500);
         assertThat(client.caller()

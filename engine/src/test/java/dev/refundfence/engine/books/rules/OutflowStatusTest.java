@@ -188,7 +188,8 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @CsvSource({"5, 35, REVERSED", "4, 35, REPORTED", "5, 34, REPORTED"})
-    void settlement_line_is_dropped_when_provider_repeatedly_finds_no_refund(int first, int second, OutflowState state) {
+    void settlement_line_is_dropped_when_provider_repeatedly_finds_no_refund(
+            int first, int second, OutflowState state) {
         OutflowStatus after = REPORTED_BY_FILE
                 .afterNotFound(true, CONTRACT, START.plusSeconds(first))
                 .afterNotFound(true, CONTRACT, START.plusSeconds(second));

@@ -18,7 +18,7 @@ class SlowdownTest {
 
     @ParameterizedTest
     @CsvSource({"12, 2", "25, 2", "50, 2", "50, 10", "100, 5", "100, 30"})
-    void adapts_to_remaining_share_of_provider_limit(double limit, int left) {
+    void send_rate_adapts_when_other_clients_use_most_of_provider_limit(double limit, int left) {
         var backlog = new Backlog(limit, new PerSecondLimiter(left));
         backlog.sendFor(10);
 
@@ -29,7 +29,7 @@ class SlowdownTest {
     }
 
     @Test
-    void occasional_unrelated_429s_barely_lower_rate() {
+    void occasional_429_responses_barely_lower_send_rate() {
         int[] requests = {0};
 
         Counts counts = new Backlog(25, at -> ++requests[0] % 33 != 0).sendFor(600);
@@ -38,7 +38,7 @@ class SlowdownTest {
     }
 
     @Test
-    void rate_recovers_within_four_minutes() {
+    void send_rate_recovers_within_four_minutes_after_throttling() {
         Instant until = START.plus(Slowdown.NONE.afterRejections(100_000, 25).left());
 
         assertThat(Slowdown.restore(until, START).rate(25)).isCloseTo(0.25, within(1e-6));
@@ -52,7 +52,7 @@ class SlowdownTest {
     }
 
     @Test
-    void very_low_limit_stays_unchanged() {
+    void very_low_rate_limit_is_never_adjusted() {
         assertThat(Slowdown.NONE.afterRejections(3, 0.2).rate(0.2)).isEqualTo(0.2);
     }
 

@@ -11,7 +11,7 @@ class TokenBucketTest {
     private static final Instant NOW = Instant.parse("2026-12-31T09:00:00Z");
 
     @Test
-    void overdrawn_permits_refill_at_rate_limit() {
+    void overdrawn_bucket_refills_at_configured_rate() {
         TokenBucket inDebt = TokenBucket.restore(25, NOW.minusMillis(200), NOW).minus(7);
 
         assertThat(inDebt.allowsAnotherCall()).isFalse();

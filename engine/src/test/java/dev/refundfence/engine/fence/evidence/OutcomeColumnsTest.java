@@ -41,7 +41,7 @@ class OutcomeColumnsTest {
 
     @ParameterizedTest
     @MethodSource("outcomes")
-    void outcome_survives_round_trip_through_columns(ProviderOutcome outcome) {
+    void provider_outcome_is_unchanged_after_storing_and_loading(ProviderOutcome outcome) {
         assertThat(roundTrip(outcome)).isEqualTo(outcome);
         assertThat(OutcomeKind.of(outcome).word()).isEqualTo(outcome.word());
     }

@@ -115,7 +115,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void order_of_hints_and_proofs_does_not_matter() {
+    void order_of_confirmed_and_unconfirmed_observations_does_not_matter() {
         for (List<ProviderOutcome> pair : choices(2)) {
             List<Observation> mixed = List.of(observation(pair.getFirst(), true), observation(pair.getLast(), false));
             for (ProviderOutcome current : ALL) {
@@ -136,7 +136,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void unconfirmed_report_never_decides_the_outcome() {
+    void unconfirmed_observation_never_decides_refund_outcome() {
         for (ProviderOutcome hint : ALL) {
             for (ProviderOutcome current : ALL) {
                 ProviderOutcome folded = fold(List.of(observation(hint, false)), current);
@@ -166,7 +166,7 @@ class EvidenceFoldTest {
 
     @ParameterizedTest
     @MethodSource("hints")
-    void unconfirmed_report_of_payout_requires_a_lookup(Row row) {
+    void unconfirmed_observation_of_paid_refund_requires_lookup(Row row) {
         Observation hint = observation(row.proven().getFirst(), false);
 
         assertThat(fold(List.of(hint), row.current())).isEqualTo(row.expected());
@@ -223,7 +223,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void final_failure_overrides_only_same_refunds_success() {
+    void failure_overrides_success_only_for_same_provider_refund_id() {
         var paid = new ProviderOutcome.Succeeded("re_1");
         var back = new ProviderOutcome.Failed("re_1", "refund_failed");
         var other = new ProviderOutcome.Succeeded("re_2");

@@ -66,7 +66,7 @@ class OutcomeRulesTest {
 
     @ParameterizedTest
     @MethodSource("reports")
-    void combines_reports(Row row) {
+    void several_provider_results_combine_into_one_outcome(Row row) {
         assertThat(row.combine(Set.of())).isEqualTo(row.expected());
     }
 
@@ -83,7 +83,7 @@ class OutcomeRulesTest {
 
     @ParameterizedTest
     @MethodSource("reportsAfterRefutation")
-    void ignores_refuted_hints(Row row) {
+    void ignores_webhooks_that_provider_lookup_has_disproved(Row row) {
         assertThat(row.combine(Set.of("re_1"))).isEqualTo(row.expected());
     }
 
@@ -98,7 +98,8 @@ class OutcomeRulesTest {
 
     @ParameterizedTest
     @MethodSource("confirmations")
-    void confirmation_replaces_only_unknown(ProviderOutcome combined, ProviderOutcome expected) {
+    void operators_confirmation_of_refund_applies_only_if_outcome_is_unknown(
+            ProviderOutcome combined, ProviderOutcome expected) {
         assertThat(OutcomeRules.withConfirmation(combined, "re_1")).isEqualTo(expected);
         assertThat(OutcomeRules.withConfirmation(combined, null)).isEqualTo(combined);
     }

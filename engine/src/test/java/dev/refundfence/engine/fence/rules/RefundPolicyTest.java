@@ -71,7 +71,7 @@ class RefundPolicyTest {
     }
 
     @Test
-    void pending_refund_polls_less_often_with_webhooks() {
+    void pending_refund_is_polled_less_often_if_provider_sends_webhooks() {
         var contract =
                 Contracts.USUAL.with(Contracts.TIME_LIMITS.withWebhookFallbackPolling(List.of(Duration.ofHours(7))));
 
@@ -181,7 +181,8 @@ class RefundPolicyTest {
         "send 0 declined, REPLAYS_ACCEPTED, false",
         "send 0 declined, REPLAYS_EVERY_RESPONSE, true"
     })
-    void key_expires_only_if_send_may_have_paid(String history, Resend resend, boolean mayHavePaid) {
+    void idempotency_key_expiry_matters_only_if_refund_may_have_been_paid(
+            String history, Resend resend, boolean mayHavePaid) {
         ProviderContract contract = Contracts.resending(resend);
         RefundFacts facts = CallHistory.of(history).facts();
         Instant end = CallHistory.START.plus(contract.resendWindow());

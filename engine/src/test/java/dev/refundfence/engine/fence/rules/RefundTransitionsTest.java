@@ -65,7 +65,7 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void every_cause_has_a_transition() {
+    void every_transition_cause_is_used_in_state_table() {
         assertThat(rows()).extracting(Row::cause).containsAll(Arrays.asList(TransitionCause.values()));
     }
 

@@ -104,7 +104,7 @@ class SendRulesTest {
             100 | lists it, disputed         |                     | LOOK_UP_FIRST
             99  | lists it, open at provider |                     | LOOK_UP_FIRST
             """)
-    void payment_read_from_provider_can_stop_the_send(
+    void payment_details_fetched_from_provider_can_block_refund(
             Long captured, String known, StopReason overruled, StopReason reason) {
         List<String> facts = List.of(known.split(", "));
         RefundCoverage refunds = facts.contains("lists it")
@@ -133,7 +133,7 @@ class SendRulesTest {
             dashboard 15     | [POSSIBLE_DUPLICATE]
             lost 100         | [DISPUTE_LOST, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE]
             """)
-    void manual_payout_is_checked_against_payment_rules(String known, String reasons) {
+    void rules_about_payment_also_apply_to_manual_payout(String known, String reasons) {
         PayoutFacts payout = payout(List.of(known.split(", ")), PaymentRead.NOT_READ, Set.of());
 
         assertThat(SendRules.findReasonsToStop(payout).stream()

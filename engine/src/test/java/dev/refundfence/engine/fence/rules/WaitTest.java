@@ -28,7 +28,7 @@ class WaitTest {
     }
 
     @Test
-    void unexplained_refunds_replace_not_captured_as_wait_reason() {
+    void unknown_refunds_at_provider_replace_missing_capture_as_reason_for_waiting() {
         var wait = new Wait(StopReason.NOT_CAPTURED, Instant.EPOCH);
 
         assertThat(wait.afterCall(StopReason.REFUNDS_UNEXPLAINED, Instant.EPOCH.plusSeconds(1)))
@@ -37,7 +37,7 @@ class WaitTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SELLER_DISCONNECTED")
-    void alternating_causes_restart_time_limit_at_most_once(StopReason first) {
+    void alternating_reasons_for_waiting_restart_deadline_at_most_once(StopReason first) {
         Instant start = Instant.EPOCH;
         for (StopReason second : EnumSet.complementOf(EnumSet.of(StopReason.SELLER_DISCONNECTED))) {
             Wait wait = new Wait(first, start).afterCall(second, start.plusSeconds(1));

@@ -34,7 +34,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void same_refund_id_matches_despite_amount_and_date() {
+    void refunds_with_same_id_match_even_if_amount_and_date_differ() {
         KnownRefund known = listed("re_1", 100);
 
         assertThat(match(List.of(declaredAt(null), new EarlierRefund(1, JUNE_3, "re_1", null)), known))
@@ -48,7 +48,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void match_without_id_needs_same_amount_within_three_days() {
+    void refunds_without_id_match_on_same_amount_within_three_days() {
         assertThat(match(List.of(declaredAt(JUNE_3)), listed("re_1", 3))).hasSize(1);
         assertThat(match(List.of(declaredAt(JUNE_3)), listed("re_1", 4))).isEmpty();
         assertThat(match(List.of(new EarlierRefund(1_501, JUNE_3, null, null)), listed("re_1", 0)))
@@ -89,7 +89,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void failed_refund_does_not_match_declared_refund() {
+    void failed_refund_does_not_match_past_refund_declared_by_caller() {
         assertThat(match(
                         List.of(declaredAt(JUNE_3)),
                         new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true, false)))

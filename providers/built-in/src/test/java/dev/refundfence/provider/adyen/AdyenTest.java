@@ -52,7 +52,7 @@ class AdyenTest {
     }
 
     @Test
-    void every_currency_survives_round_trip() {
+    void amount_converts_to_adyen_format_and_back_in_every_currency() {
         for (String currency : TestAccount.currencies()) {
             String payment = "0000000000000" + currency;
             adyen.capture(payment, 100_000, currency);
@@ -66,7 +66,7 @@ class AdyenTest {
 
     @ParameterizedTest
     @CsvSource({"EUR, 1200", "JPY, 1200", "KWD, 1200", "CLP, 120000", "ISK, 120000", "CVE, 12", "IDR, 12"})
-    void four_currencies_use_different_minor_units(String currency, long wire) {
+    void adyen_uses_nonstandard_decimal_places_for_four_currencies(String currency, long wire) {
         assertThat(AdyenAmounts.toWire(new Money(1_200, currency))).isEqualTo(wire);
     }
 
@@ -200,7 +200,7 @@ class AdyenTest {
     }
 
     @Test
-    void reversal_with_other_key_or_amount_is_unconfirmed() {
+    void refund_reversal_with_different_key_or_amount_is_not_trusted() {
         SendRequest larger = account.newSendRequest(PAYMENT, new Money(3_000, "EUR"));
 
         assertThat(event(item("order-1", "REFUNDED_REVERSED", "true"))
@@ -214,7 +214,7 @@ class AdyenTest {
     }
 
     @Test
-    void reversal_is_matched_by_idempotency_key() {
+    void refund_reversal_is_matched_to_refund_by_idempotency_key() {
         SendRequest sent = account.newSendRequest(PAYMENT, TEN);
         var booked = new SendRequest(sent.key(), "adyen", sent.providerKey(), PAYMENT, TEN, "OURS", null, null);
 
@@ -225,7 +225,7 @@ class AdyenTest {
     }
 
     @Test
-    void event_identifies_other_merchant_account_or_mode() {
+    void detects_webhook_for_another_merchant_account_or_live_mode() {
         String other = adyen.signedEventJson("R1", PAYMENT, "OtherShop", "", "1000", "EUR", "REFUND", "true");
         String live = item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":\"true\"");
 
@@ -263,7 +263,7 @@ class AdyenTest {
     }
 
     @Test
-    void ignores_other_webhook_types_but_not_empty_items() {
+    void ignores_unrelated_webhook_types_but_not_webhook_with_empty_items() {
         assertThat(hear("{\"type\":\"merchant.updated\",\"data\":{}}")).containsExactly(new Ignored());
         assertThat(event("{\"type\":\"balancePlatform.dispute.created\",\"data\":{}}")
                         .isUnreadable())
@@ -273,7 +273,7 @@ class AdyenTest {
     }
 
     @Test
-    void unrecognized_item_is_stored_whole() {
+    void unrecognized_webhook_event_is_stored_in_full() {
         assertThat(event(item("order-1", "VOID_PENDING_REFUND", "true"))
                         .response()
                         .payload())

@@ -81,7 +81,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void send_includes_stored_body_key_and_caller() throws IOException {
+    void refund_request_includes_stored_body_idempotency_key_and_caller() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             String stored = "{ \"as\": \"it was rendered the first time\" }";
             gateway(server.address()).send(sendRequest(stored));
@@ -140,7 +140,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void dropped_lookup_is_not_retried() throws IOException {
+    void lookup_is_not_retried_when_connection_drops() throws IOException {
         RawServer server = new RawServer(closingWithoutResponse());
         ProviderOutcome outcome = gateway(server.address())
                 .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -171,7 +171,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void unreachable_ledger_means_not_sent() {
+    void refund_counts_as_not_sent_when_ledger_is_unreachable() {
         assertThat(gateway(UNREACHABLE).send(sendRequest(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
         assertThat(gateway(UNREACHABLE)
                         .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -180,7 +180,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void contract_allows_resend_and_trusts_not_found() {
+    void ledger_is_declared_safe_for_resends_and_reliable_for_lookups() {
         ProviderContract contract = LedgerContract.DEFAULT;
 
         assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_RESPONSE);
@@ -204,7 +204,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void rejects_unnamed_account() {
+    void rejects_configuration_without_account_name() {
         assertThatThrownBy(() -> new ProviderSettings(UNREACHABLE, " ", LedgerContract.DEFAULT, List.of(), Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("account");
@@ -242,7 +242,7 @@ class LedgerGatewayTest {
         "OK,                 wallet-2, 0,    0 EXPLAINED",
         "INSUFFICIENT_FUNDS, wallet-1, 0,    0 EXPLAINED"
     })
-    void payment_read_returns_amount_and_checks_refund_total(
+    void fetching_payment_returns_its_amount_and_verifies_refunded_total(
             String status, String wallet, long refunded, String expected) throws IOException {
         String debit =
                 LedgerSends.entry(status, refunded).replace("REFUND", "DEBIT").replace("wallet-1", wallet);
@@ -259,7 +259,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void reads_full_page_with_longest_ids() throws IOException {
+    void reads_full_page_of_refunds_with_maximum_length_ids() throws IOException {
         String longest = "x".repeat(128);
         String page = IntStream.range(0, 500)
                 .mapToObj(number -> LedgerSends.entry("OK", 1500)

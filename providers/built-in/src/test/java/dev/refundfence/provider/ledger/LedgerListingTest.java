@@ -55,7 +55,7 @@ class LedgerListingTest {
     }
 
     @Test
-    void list_beyond_page_limit_is_inconclusive() throws IOException {
+    void lookup_is_inconclusive_when_refund_list_has_too_many_pages() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS));
 
         assertThat(asked.response().outcome()).isEqualTo(new Unknown("list_too_long"));
@@ -63,7 +63,7 @@ class LedgerListingTest {
     }
 
     @Test
-    void different_amount_is_mismatch() throws IOException {
+    void listed_refund_with_different_amount_is_reported_as_mismatch() throws IOException {
         Asked asked = lookUp(page(null, entry("OK", 1500).replace("\"amount_minor\":1500", "\"amount_minor\":1400")));
 
         assertThat(asked.response().outcome()).isInstanceOf(Mismatch.class);

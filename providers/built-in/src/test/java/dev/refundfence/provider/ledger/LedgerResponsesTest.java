@@ -49,20 +49,20 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void entry_with_requested_amount_means_success() {
+    void refund_succeeds_when_ledger_confirms_requested_amount() {
         assertThat(sent(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
         assertThat(lookedUp(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
     }
 
     @Test
-    void entry_in_progress_means_pending() {
+    void refund_is_pending_while_ledger_reports_it_in_progress() {
         assertThat(sent(202, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
         assertThat(sent(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
         assertThat(lookedUp(200, entry("PENDING", 0))).isEqualTo(new Pending(ID, "pending"));
     }
 
     @Test
-    void debit_id_is_not_found_as_refund() {
+    void refund_lookup_with_id_of_debit_finds_nothing() {
         var result =
                 LedgerResponses.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
 
@@ -70,7 +70,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void webhook_gives_latest_possible_refund_time() {
+    void webhook_timestamp_is_upper_bound_for_refund_creation_time() {
         String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
                 .formatted(entry("OK", 1500));
 
@@ -82,7 +82,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"NOTHING_TO_REFUND, true", "EXCEEDS_REFUNDABLE, true", "ALREADY_SETTLED, false"})
-    void insufficient_refundable_balance_suggests_external_refund(String status, boolean isHint) {
+    void decline_for_insufficient_refundable_balance_triggers_check_for_other_refunds(String status, boolean isHint) {
         var result = LedgerResponses.sendResult(sendRequest(null), answered(200, entry(status, 0)));
 
         assertThat(result.response().hint() != null).isEqualTo(isHint);
@@ -96,14 +96,14 @@ class LedgerResponsesTest {
         "ALREADY_SETTLED, already_settled",
         "INSUFFICIENT_FUNDS, insufficient_funds"
     })
-    void rejected_entry_means_declined_send_or_failed_lookup(String status, String code) {
+    void ledger_rejection_maps_to_declined_on_send_and_failed_on_lookup(String status, String code) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Declined(code));
         assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
     }
 
     @ParameterizedTest
     @CsvSource({"FAILED, failed", "RETURNED, returned"})
-    void accepted_entry_that_paid_nothing_means_failure(String status, String code) {
+    void refund_fails_if_ledger_accepts_it_but_pays_nothing(String status, String code) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
         assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
         assertThat(lookedUp(200, entry(status, 1500))).isEqualTo(new Mismatch("refunded_minor 1500"));
@@ -118,7 +118,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"OK, 1499", "OK, 1501", "OK, -1500", "NOTHING_TO_REFUND, 1500", "EXCEEDS_REFUNDABLE, 1"})
-    void different_amount_is_mismatch(String status, long moved) {
+    void response_with_different_amount_is_reported_as_mismatch(String status, long moved) {
         assertThat(sent(200, entry(status, moved))).isEqualTo(new Mismatch("refunded_minor " + moved));
     }
 
@@ -130,7 +130,7 @@ class LedgerResponsesTest {
         "TWD, USD, amount 15.00 USD",
         "\"amount_minor\":1500, \"amount_minor\":15, amount 0.15 TWD"
     })
-    void entry_differing_from_request_is_mismatch(String requested, String reported, String what) {
+    void response_that_differs_from_request_is_reported_as_mismatch(String requested, String reported, String what) {
         String body = entry("OK", 1500).replace(requested, reported);
 
         assertThat(((Mismatch) sent(200, body)).what()).startsWith(what);
@@ -138,7 +138,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void entry_with_different_key_is_mismatch() {
+    void response_with_different_idempotency_key_is_reported_as_mismatch() {
         String body = entry("NOTHING_TO_REFUND", 0).replace(ID, "other");
 
         assertThat(sent(200, body)).isEqualTo(new Mismatch("key other (other, failed)"));
@@ -146,7 +146,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"op", "status", "tx_id", "account_id", "amount_minor", "currency", "refunded_minor"})
-    void entry_with_missing_field_is_inconclusive(String field) {
+    void response_with_missing_field_is_inconclusive(String field) {
         String body = entry("OK", 1500).replace("\"" + field + "\"", "\"x\"");
 
         assertThat(sent(200, body))
@@ -217,7 +217,7 @@ class LedgerResponsesTest {
         "500, internal_error",
         "503, busy"
     })
-    void other_errors_leave_outcome_unknown(int status, String code) {
+    void unrecognized_ledger_errors_leave_refund_outcome_unknown(int status, String code) {
         assertThat(sent(status, problem(status, code))).isEqualTo(new Unknown("http_" + status + "_" + code));
     }
 
@@ -229,7 +229,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void only_ledger_error_code_means_not_found() {
+    void refund_is_not_found_only_if_ledger_error_code_says_so() {
         assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by idempotency key"));
         assertThat(lookedUp(410, problem(410, "not_found"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(404, entry("OK", 1500))).isInstanceOf(Unknown.class);
@@ -247,7 +247,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {401, 403})
-    void rejected_credentials_mean_not_sent(int status) {
+    void refund_counts_as_not_sent_when_credentials_are_rejected(int status) {
         String rejection = problem(status, "signature_invalid");
 
         assertThat(sent(status, rejection)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
@@ -255,14 +255,14 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void replayed_signature_leaves_outcome_unknown() {
+    void refund_outcome_is_unknown_when_ledger_reports_reused_signature() {
         assertThat(sent(401, problem(401, "replayed_request"))).isEqualTo(new Unknown("http_401_replayed_request"));
         assertThat(sent(401, problem(401, "signature_expired")))
                 .isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));
     }
 
     @Test
-    void a_call_without_a_response_has_no_evidence() {
+    void no_response_body_is_stored_when_ledger_does_not_respond() {
         ProviderResult rejected = LedgerResponses.sendResult(sendRequest(null), new NeverSent("connect_refused"));
         ProviderResult silent = LedgerResponses.sendResult(sendRequest(null), new NoResponse("read_timeout"));
 
@@ -271,7 +271,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void evidence_keeps_status_and_amount_but_not_balance() {
+    void stored_response_keeps_status_and_amount_but_not_wallet_balance() {
         var heard = LedgerResponses.sendResult(sendRequest(null), answered(200, entry("OK", 1500)))
                 .response();
 
@@ -282,7 +282,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void evidence_size_is_bounded() {
+    void stored_response_is_limited_in_size() {
         var heard = LedgerResponses.sendResult(sendRequest(null), answered(502, "x".repeat(50_000)))
                 .response();
 

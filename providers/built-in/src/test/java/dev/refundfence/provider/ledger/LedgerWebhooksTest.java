@@ -85,7 +85,7 @@ class LedgerWebhooksTest {
     }
 
     @Test
-    void event_matches_lookup_result_and_includes_key() {
+    void webhook_gives_same_outcome_as_lookup_and_includes_idempotency_key() {
         ProviderEvent event = event(body("OK", 1500, 1500));
         assertThat(event.id()).isEqualTo("event-1");
         assertThat(event.refundRef().providerKey()).isEqualTo(ID);
@@ -105,7 +105,7 @@ class LedgerWebhooksTest {
                 "{\"type\":\"wallet.opened\",\"data\":{}}",
                 "no JSON"
             })
-    void unreadable_authentic_webhook_is_stored_without_outcome(String text) {
+    void correctly_signed_but_unreadable_webhook_is_stored_without_outcome(String text) {
         ProviderEvent event = event(text);
         assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
         assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Unknown("unreadable_event"));

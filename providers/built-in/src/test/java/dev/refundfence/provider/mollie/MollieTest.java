@@ -59,7 +59,7 @@ class MollieTest {
     }
 
     @Test
-    void every_currency_survives_round_trip() {
+    void amount_converts_to_mollie_format_and_back_in_every_currency() {
         for (String currency : TestAccount.currencies()) {
             mollie.capture("tr_" + currency, 100_000, currency);
             assertThat(send(account.newSendRequest("tr_" + currency, new Money(1_234, currency))))
@@ -72,7 +72,7 @@ class MollieTest {
     }
 
     @Test
-    void key_expires_too_soon_for_resends() {
+    void refund_is_never_resent_because_mollie_forgets_keys_too_soon() {
         SendRequest send = account.newSendRequest("tr_1", TEN);
         send(send);
         mollie.advanceClock(Duration.ofMinutes(61));
@@ -86,7 +86,7 @@ class MollieTest {
     }
 
     @Test
-    void identical_refund_waits_one_hour_without_review() {
+    void second_refund_of_same_amount_is_delayed_one_hour() {
         send(account.newSendRequest("tr_1", TEN));
         SendRequest second = account.newSendRequest("tr_1", TEN);
 
@@ -99,7 +99,7 @@ class MollieTest {
     }
 
     @Test
-    void other_conflicts_leave_outcome_unknown() {
+    void refund_outcome_is_unknown_when_idempotency_key_is_in_use() {
         mollie.injectFaults("tr_1", FakeProvider.Fault.KEY_IN_USE);
 
         assertThat(send(account.newSendRequest("tr_1", TEN))).isEqualTo(new Unknown("http_409"));
@@ -134,7 +134,7 @@ class MollieTest {
     }
 
     @Test
-    void total_missing_from_refund_list_is_unexplained() {
+    void detects_dashboard_refund_that_is_missing_from_refund_list() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.emptyNextRefundLists("tr_1", 1);
         SendRequest send = account.newSendRequest("tr_1", TEN);
@@ -145,7 +145,7 @@ class MollieTest {
 
     @ParameterizedTest
     @CsvSource({"9.99, UNEXPLAINED", "10.00, EXPLAINED"})
-    void insufficient_remaining_amount_blocks_manual_payout(String remaining, RefundCoverage verdict)
+    void manual_payout_is_blocked_when_mollie_shows_too_little_refundable(String remaining, RefundCoverage verdict)
             throws IOException {
         String payment = """
             {"id":"tr_1","status":"paid","amount":{"currency":"EUR","value":"80.00"},\
@@ -169,8 +169,8 @@ class MollieTest {
             ideal,    70.00, 10.00, 8000, EXPLAINED
             ideal,    ,      ,      ,     EXPLAINED
             """)
-    void reads_the_refund_limit(String method, String remaining, String queued, Long limit, RefundCoverage coverage)
-            throws IOException {
+    void reads_maximum_refundable_amount_from_payment(
+            String method, String remaining, String queued, Long limit, RefundCoverage coverage) throws IOException {
         String euros = "{\"currency\":\"EUR\",\"value\":\"%s\"}";
         String payment = """
             {"id":"tr_1","status":"paid","method":"%s","amount":%s,"amountRemaining":%s}""".formatted(
@@ -190,7 +190,7 @@ class MollieTest {
     }
 
     @Test
-    void refund_newer_than_list_leaves_total_unexplained() {
+    void refund_list_is_incomplete_if_dashboard_refund_arrives_during_listing() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.onceBeforeNextResponse("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
@@ -198,7 +198,7 @@ class MollieTest {
     }
 
     @Test
-    void lookup_tries_payment_then_account_refund_list() {
+    void lookup_searches_refunds_of_payment_then_refunds_of_whole_account() {
         mollie.capture("tr_2", 100_000, "EUR");
         mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
@@ -212,7 +212,7 @@ class MollieTest {
     }
 
     @Test
-    void old_chargeback_does_not_explain_newer_total() {
+    void payment_lookup_is_inconclusive_if_chargeback_changes_meanwhile() {
         mollie.dispute("tr_1", "received");
         mollie.onceBeforeNextResponse("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
@@ -222,7 +222,7 @@ class MollieTest {
 
     @ParameterizedTest
     @CsvSource({"received, LOST", "reversed, WON"})
-    void chargeback_appears_in_event_and_payment_read(String word, Dispute.Status status) {
+    void chargeback_is_detected_by_webhook_and_by_fetching_payment(String word, Dispute.Status status) {
         mollie.dispute("tr_1", word);
 
         assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).disputes())
@@ -235,7 +235,7 @@ class MollieTest {
     }
 
     @Test
-    void distinguishes_other_mode_unrelated_and_thin_events() {
+    void classifies_live_mode_webhooks_unrelated_webhooks_and_id_only_webhooks() {
         mollie.refundInDashboard("tr_1", 500);
 
         assertThat(hear(mollie.events().getLast().replace("\"test\"", "\"live\"")))

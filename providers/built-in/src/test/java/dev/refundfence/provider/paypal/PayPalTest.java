@@ -75,7 +75,7 @@ class PayPalTest {
     }
 
     @Test
-    void every_currency_survives_round_trip() {
+    void amount_converts_to_paypal_format_and_back_in_every_currency() {
         account.readPayment(send);
         for (String currency : TestAccount.currencies()) {
             paypal.capture(CAPTURE + currency, 100_000, currency);
@@ -102,7 +102,7 @@ class PayPalTest {
     }
 
     @Test
-    void duplicate_invoice_id_error_is_not_refund_failure() {
+    void refund_does_not_fail_when_paypal_reports_duplicate_invoice_id() {
         account.readPayment(send);
         send(send);
         paypal.forgetIdempotencyKeys();
@@ -154,7 +154,7 @@ class PayPalTest {
     }
 
     @Test
-    void refunded_capture_without_order_is_unexplained() {
+    void dashboard_refunds_cannot_be_listed_when_paypal_order_is_missing() {
         paypal.forgetOrder(CAPTURE);
         assertThat(shown().coverage()).isEqualTo(RefundCoverage.EXPLAINED);
 
@@ -164,7 +164,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @CsvSource({"OPEN, OPEN", "RESOLVED_BUYER_FAVOUR, LOST", "RESOLVED_SELLER_FAVOUR, WON", "ACCEPTED, LOST"})
-    void dispute_event_only_triggers_payment_read(String word, Dispute.Status status) {
+    void dispute_webhook_only_causes_payment_to_be_fetched(String word, Dispute.Status status) {
         paypal.dispute(CAPTURE, word);
 
         assertThat(hear(Map.of()))
@@ -182,7 +182,7 @@ class PayPalTest {
         "INQUIRY, NONE, 20.00, WON, UNEXPLAINED",
         "CHARGEBACK, NONE, 20.00, LOST, EXPLAINED"
     })
-    void refund_that_settles_dispute_counts_once(
+    void refund_that_settles_dispute_is_not_also_counted_as_chargeback(
             String stage, String reason, String refunded, Dispute.Status status, RefundCoverage verdict)
             throws IOException {
         String dispute = """
@@ -200,7 +200,7 @@ class PayPalTest {
     }
 
     @Test
-    void capture_held_for_complaint_counts_as_disputed() throws IOException {
+    void payment_on_hold_for_buyer_complaint_counts_as_disputed() throws IOException {
         PaymentResult result =
                 readScripted("\"PENDING\",\"status_details\":{\"reason\":\"BUYER_COMPLAINT\"}", "{}", "");
 
@@ -239,7 +239,7 @@ class PayPalTest {
     }
 
     @Test
-    void reversal_is_not_treated_as_refund() {
+    void payment_reversal_webhook_is_not_treated_as_refund() {
         paypal.refundInDashboard(CAPTURE, 1_000);
         String reversal = paypal.events().getLast().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
 
@@ -297,7 +297,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @CsvSource({"SALE, sale_id, 30.00", "SALE, sale_id, -30.00", "CAPTURE, capture_id, -30.00"})
-    void reads_version_1_refund_format(String kind, String field, String amount) {
+    void parses_refund_in_format_of_paypal_api_v1(String kind, String field, String amount) {
         String event = """
             {"event_type":"PAYMENT.%s.REFUNDED","resource":{"id":"R1","%s":"%s","state":"completed",\
             "amount":{"total":"%s","currency":"EUR"},"total_refunded_amount":{"value":"40.00","currency":"EUR"}}}\
@@ -314,7 +314,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"id\":\"R1\",\"sale_id\"", "\"id\""})
-    void sale_reversal_triggers_payment_read(String field) {
+    void webhook_for_reversed_sale_causes_payment_to_be_fetched(String field) {
         String event = "{\"event_type\":\"PAYMENT.SALE.REVERSED\",\"resource\":{%s:\"%s\"}}".formatted(field, CAPTURE);
 
         assertThat(account.readWebhook(paypal.signedWebhook(event).headers(), event))
@@ -325,7 +325,7 @@ class PayPalTest {
     /** The payment has three refunds, R…0 to R…2. Each one's total leaves out the later ones. */
     @ParameterizedTest
     @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
-    void known_refunds_must_match_total_without_order(String known, RefundCoverage verdict) {
+    void known_refunds_must_add_up_to_total_when_order_is_missing(String known, RefundCoverage verdict) {
         paypal.captureSubscriptionPayment(CAPTURE, 10_000, "EUR");
         List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundInDashboard(CAPTURE, minor));
 
@@ -333,7 +333,7 @@ class PayPalTest {
     }
 
     @Test
-    void stale_order_does_not_explain_refund_total() throws IOException {
+    void outdated_paypal_order_is_not_trusted_to_list_all_refunds() throws IOException {
         String capture = """
             {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"100.00"},\
             "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE);
@@ -362,7 +362,7 @@ class PayPalTest {
     }
 
     @Test
-    void send_response_needs_no_links_or_amount() {
+    void accepts_minimal_refund_response_without_links_or_amount() {
         String minimal = "{\"id\":\"R1\",\"status\":\"COMPLETED\"}";
         String withAmount = minimal.replace("}", ",\"amount\":{\"currency_code\":\"EUR\",\"value\":\"10.00\"}}");
 

@@ -47,7 +47,7 @@ class DestinationChargeTest {
         "pi_plain, true, false, false, false",
         "pi_plain, true, true, false, false"
     })
-    void reverses_transfer_or_fee_only_if_present(
+    void refund_reverses_transfer_or_fee_only_if_charge_has_one(
             String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
         TestAccount account = account(transfer, fee);
         SendRequest send = account.newSendRequest(payment, TEN);
@@ -65,7 +65,7 @@ class DestinationChargeTest {
     }
 
     @Test
-    void error_lists_missing_settings() {
+    void error_lists_stripe_connect_settings_that_are_missing() {
         TestAccount account = account("", "");
 
         assertThat(((PaymentRead.Described) account.readPayment("pi_fee", TEN)).unsupportedReason())

@@ -64,7 +64,7 @@ class DirectChargeTest {
 
     @ParameterizedTest
     @CsvSource({", seller is missing", "acct_other, correct the seller"})
-    void wrong_or_missing_seller_refunds_nothing(String seller, String fix) {
+    void nothing_is_refunded_if_seller_account_is_wrong_or_missing(String seller, String fix) {
         var read = (PaymentRead.NoResponse)
                 gateway.readPayment(query("pi_fee", seller)).read();
 
@@ -76,7 +76,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void key_and_stored_request_are_scoped_to_seller() {
+    void idempotency_key_and_stored_request_are_specific_to_seller_account() {
         SendRequest right = rendered(account, "pi_fee", SELLER);
         SendRequest wrong = copy(right, "acct_other", null, null);
         gateway.send(copy(wrong, "acct_other", null, gateway.render(wrong)));
@@ -111,7 +111,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void disconnected_seller_is_not_credentials_error() {
+    void disconnected_seller_account_is_not_reported_as_invalid_api_key() {
         SendRequest send = rendered(account, "pi_fee", SELLER);
         stripe.disconnect(SELLER);
 

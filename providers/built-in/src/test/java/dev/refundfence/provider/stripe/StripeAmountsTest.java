@@ -23,7 +23,7 @@ class StripeAmountsTest {
         "5 UGX, 5, UGX, 500",
         "500.00 MGA, 50000, MGA, 500"
     })
-    void amount_survives_round_trip_in_stripe_units(String people, long minor, String currency, long wire) {
+    void amount_converts_to_stripe_units_and_back_unchanged(String people, long minor, String currency, long wire) {
         Money amount = new Money(minor, currency);
 
         assertThat(amount).hasToString(people);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** A batch's preview shows the balance only if the key may read it. */
 class StripeBalanceTest {
     @Test
-    void shows_balance_only_with_permission() throws IOException {
+    void account_balance_is_returned_only_if_api_key_has_permission() throws IOException {
         try (var stripe = new FakeStripe()) {
             ProviderGateway gateway =
                     new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();

@@ -53,7 +53,7 @@ class StripeGatewayTest {
             + PROVIDER_KEY + "&payment_intent=pi_1";
 
     @Test
-    void request_includes_version_payment_amount_and_keys() {
+    void refund_request_includes_api_version_payment_amount_and_keys() {
         String request = gateway(UNREACHABLE).render(sendRequest(null));
 
         assertThat(request).startsWith("Stripe-Version: " + Stripe.API_VERSION + "\n\n");
@@ -107,7 +107,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void ignores_retry_header_in_response() throws IOException {
+    void does_not_retry_even_when_stripe_should_retry_header_is_true() throws IOException {
         for (int status : List.of(409, 429, 500, 503)) {
             assertThat(requestsOf(answering(status, error("api_error", "x", ""), "Stripe-Should-Retry: true")))
                     .hasSize(2);
@@ -157,7 +157,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void reads_page_with_maximum_metadata() throws IOException {
+    void reads_page_of_refunds_with_maximum_size_metadata() throws IOException {
         String labels = IntStream.range(0, 48)
                 .mapToObj(n -> "\"%040d\":\"%s\",".formatted(n, "v".repeat(500)))
                 .collect(Collectors.joining());
@@ -180,7 +180,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void paginates_up_to_contract_limit() throws IOException {
+    void lookup_stops_at_configured_maximum_number_of_pages() throws IOException {
         String others = refund("succeeded").replace("re_1", "re_9").replace(PROVIDER_KEY.value(), "anothers");
         try (RawServer server = new RawServer(answering(200, page(true, others)))) {
             assertThat(gateway(server.address())
@@ -208,7 +208,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void claim_lease_covers_five_slow_requests() {
+    void call_timeout_is_long_enough_for_five_slow_requests() {
         var contract = gateway(UNREACHABLE).contract();
 
         assertThat(contract.longestCallTimeout())
@@ -246,7 +246,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void only_stripe_error_means_refund_not_found() throws IOException {
+    void refund_is_not_found_only_if_stripe_itself_says_so() throws IOException {
         try (RawServer server = new RawServer(
                 answering(200, refund("requires_action")),
                 answering(200, refund("succeeded")),

@@ -38,7 +38,7 @@ class StripeListingTest {
     }
 
     @Test
-    void finds_refund_by_key_and_stores_only_it() {
+    void lookup_finds_our_refund_by_key_and_stores_no_other_refunds() {
         ProviderResult found = read(page(true, ANOTHERS), page(false, BY_HAND, OURS));
 
         assertThat(found.outcome()).isEqualTo(new Succeeded("re_1"));
@@ -46,13 +46,13 @@ class StripeListingTest {
     }
 
     @Test
-    void dashboard_refund_of_same_amount_is_ambiguous() {
+    void lookup_is_inconclusive_if_dashboard_refund_has_same_amount() {
         assertThat(read(page(false, ANOTHERS, BY_HAND)).outcome()).isEqualTo(new Ambiguous(List.of("re_3")));
         assertThat(read(page(false, BY_HAND.replace("1500", "1400"))).outcome()).isInstanceOf(NotFound.class);
     }
 
     @Test
-    void earlier_dashboard_refund_is_not_ours() {
+    void earlier_dashboard_refund_is_not_mistaken_for_our_refund() {
         assertThat(read(page(false, BY_HAND.replace("1700000000", "1699990000")))
                         .outcome())
                 .isInstanceOf(NotFound.class);
@@ -60,7 +60,7 @@ class StripeListingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1699990000\"", "-1", "1e300", "99999999999999999999", "253402300800", "null"})
-    void an_invalid_creation_time_excludes_no_refund(String created) {
+    void refund_with_invalid_creation_time_could_still_be_ours(String created) {
         assertThat(read(page(false, BY_HAND.replace("1700000000", created))).outcome())
                 .isEqualTo(new Ambiguous(List.of("re_3")));
     }
@@ -72,7 +72,7 @@ class StripeListingTest {
     }
 
     @Test
-    void different_amount_is_mismatch() {
+    void listed_refund_with_different_amount_is_reported_as_mismatch() {
         assertThat(read(page(false, OURS.replace("1500", "1400"))).outcome()).isInstanceOf(Mismatch.class);
     }
 
@@ -93,7 +93,7 @@ class StripeListingTest {
     }
 
     @Test
-    void list_without_end_marker_is_incomplete() {
+    void refund_list_without_has_more_field_counts_as_incomplete() {
         assertThat(read("{\"object\":\"list\",\"data\":[" + ANOTHERS + "]}").outcome())
                 .isEqualTo(new Unknown("list_too_long"));
     }

@@ -48,7 +48,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "succeeded, false, true, ENDED, 0",
         "succeeded, true, false, DONE, 9000"
     })
-    void charge_status_overrides_captured_amount(
+    void captured_amount_counts_only_if_charge_status_confirms_capture(
             String status, boolean captured, boolean refunded, Capture capture, long minor) throws Exception {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"%s","captured":%s,"refunded":%s,"amount":9000,\
@@ -64,7 +64,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void matching_total_does_not_hide_external_refund() {
+    void dashboard_refund_is_found_even_when_refunded_total_matches_ours() {
         assertThat(read(500, intent(9000, 500, false), page(false, byHand("500")))
                         .refunds())
                 .hasSize(1);
@@ -73,7 +73,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"0, false", "500, true", "500, false"})
-    void newer_refund_does_not_replace_unlisted_refund(long known, boolean oursCameBack) {
+    void refund_list_is_incomplete_if_refunded_total_grows_during_listing(long known, boolean oursCameBack) {
         String list = oursCameBack
                 ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))
                 : page(false, byHand("500"));
@@ -86,7 +86,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 1"})
-    void refund_failing_after_listing_leaves_total_unexplained(boolean newOneIsListed, int reported) {
+    void refund_list_is_not_trusted_if_listed_refund_fails_meanwhile(boolean newOneIsListed, int reported) {
         String intent = intent(9000, 500, false);
         String cameBack = byHand("500").replace("succeeded", "failed");
         String later = newOneIsListed ? page(false, byHand("300"), cameBack) : page(false, cameBack);
@@ -99,7 +99,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void dispute_appearing_during_read_is_listed() {
+    void dispute_opened_while_fetching_payment_is_detected() {
         String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"needs_response\"}";
 
         PaymentResult result = read(
@@ -109,7 +109,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void list_missing_known_refund_leaves_total_unexplained() {
+    void refund_list_is_not_trusted_if_it_omits_known_refund() {
         assertThat(shown(read(500, intent(9000, 0, false), page(false))).coverage())
                 .isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(shown(read(500, intent(25000, 16000, false), page(false, byHand("16000"))))
@@ -118,7 +118,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void overlong_list_suffices_if_total_matches_records() {
+    void partial_refund_list_is_enough_if_stripe_total_matches_ours() {
         String[] responses = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
 
         assertThat(shown(read(900, responses)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
@@ -133,7 +133,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void zero_total_triggers_listing_only_with_recorded_refunds() {
+    void failed_refund_is_found_when_stripe_unexpectedly_shows_nothing_refunded() {
         String intent = intent(9000, 0, false);
 
         assertThat(read(1500, intent, page(false, StripeSends.failed("declined")))
@@ -144,7 +144,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void other_currency_payment_shows_disputes_and_refunds() {
+    void disputes_and_refunds_are_listed_even_if_payment_currency_differs() {
         String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"lost\"}";
 
         PaymentResult result = read(
@@ -175,7 +175,7 @@ class StripePaymentsTest extends ScriptedPayment {
             10000 | 2000  | 1000 1000   | EXPLAINED   | 1000
             10000 | 1300  | 1000 300    | EXPLAINED   | 1000 300
             """)
-    void refund_list_omits_released_uncaptured_amount(
+    void uncaptured_remainder_of_partial_capture_is_not_listed_as_refund(
             long authorised, long refunded, String listed, RefundCoverage verdict, String reported) {
         String[] refunds =
                 Stream.of(listed.split(" ")).map(StripePaymentsTest::byHand).toArray(String[]::new);
@@ -193,7 +193,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void uncaptured_amount_equal_to_refund_is_ambiguous() {
+    void result_is_ambiguous_when_uncaptured_remainder_equals_our_refund_amount() {
         long amount = StripeSends.sendRequest(null).amount().minor();
 
         PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
@@ -209,7 +209,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "'', EXPLAINED, 1, SUCCEEDED",
         ", EXPLAINED, 1, SUCCEEDED"
     })
-    void balance_transaction_distinguishes_released_amount_from_refund(
+    void balance_transaction_distinguishes_real_refund_from_uncaptured_remainder(
             String category, RefundCoverage verdict, int reported, Status status) {
         String refund = "{\"balance_transaction\":\"txn_1\"," + byHand("1500").substring(1);
         String transaction = category == null ? null : "{\"reporting_category\":\"" + category + "\"}";
@@ -224,7 +224,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void released_uncaptured_amount_is_not_found_as_refund() {
+    void lookup_by_id_does_not_treat_uncaptured_remainder_as_refund() {
         String large = "{\"balance_transaction\":\"txn_1\"," + byHand("16000").substring(1);
 
         assertThat(found(large, intent(25000, 16000, false))).isNull();
@@ -233,7 +233,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void possible_uncaptured_release_stays_unconfirmed_without_response() {
+    void outcome_is_unknown_if_stripe_fails_while_checking_partial_capture() {
         String rest = "{\"balance_transaction\":\"txn_1\"," + byHand("1000").substring(1);
         String intent = intent(10000, 1000, false);
         List<String> bodies = List.of(rest, intent, page(false, rest));
@@ -252,7 +252,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void lookup_reports_payments_refunded_total() {
+    void refund_lookup_also_returns_total_refunded_on_payment() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(10000, 5, false)));
 
@@ -261,7 +261,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void lookup_that_finds_dispute_triggers_payment_read() {
+    void payment_is_fetched_when_refund_lookup_finds_dispute() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(9000, 5, true)));
 
@@ -270,7 +270,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void entry_counts_as_refund_unless_proven_uncaptured_release() {
+    void stripe_refund_counts_unless_it_is_clearly_an_uncaptured_remainder() {
         String rest = byHand("1000");
         String intent = intent(10000, 1005, false);
         String pending = rest.replace("succeeded", "pending");
@@ -288,7 +288,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void lookup_after_lost_response_omits_uncaptured_release() {
+    void lookup_after_lost_response_ignores_uncaptured_remainder_of_partial_capture() {
         String list = page(false, byHand("5"), byHand("16000"));
 
         assertThat(lookedUp(list, intent(25000, 16005, false))).containsExactly("re_5");
@@ -305,7 +305,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void follow_up_read_lists_refunds_without_new_hint() {
+    void rechecking_payment_lists_its_refunds_without_triggering_another_recheck() {
         String failed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
@@ -317,7 +317,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void possible_uncaptured_release_forces_refund_listing() {
+    void refunds_are_listed_when_total_could_be_an_uncaptured_remainder() {
         PaymentResult result =
                 read(1500, intent(10500, 1500, false), page(false, StripeSends.failed("lost_card"), byHand("1500")));
 
@@ -325,7 +325,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void possible_uncaptured_release_blocks_payout_but_not_send() {
+    void ambiguous_partial_capture_blocks_manual_payout_but_not_stripe_refund() {
         String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
         var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
 
@@ -335,7 +335,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void incomplete_list_reports_refunds_but_total_stays_unexplained() {
+    void partial_refund_list_is_returned_but_marked_as_incomplete() {
         PaymentResult result = read(0, intent(9000, 3, false), page(true, byHand("1")), page(true, byHand("2")));
 
         assertThat(shown(result).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
@@ -344,7 +344,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void detects_listed_refund_with_key_about_to_be_sent() {
+    void detects_before_sending_that_stripe_already_has_this_refund() {
         assertThat(shown(read(0, intent(9000, 1500, false), page(false, StripeSends.refund("succeeded"))))
                         .coverage())
                 .isEqualTo(RefundCoverage.CONTAINS_THIS_REFUND);

@@ -28,7 +28,7 @@ class StripeReadsTest extends ScriptedPayment {
     }
 
     @Test
-    void disputed_charge_without_listed_dispute_is_inconclusive() {
+    void payment_lookup_is_inconclusive_if_disputed_charge_lists_no_dispute() {
         assertThat(notSent(read(0, intent(9000, 0, true), page(false))).reason())
                 .isEqualTo(StopReason.UNREACHABLE);
     }
@@ -41,7 +41,8 @@ class StripeReadsTest extends ScriptedPayment {
         "404, invalid_request_error, resource_missing, PAYMENT_NOT_FOUND, cannot find the payment",
         "500, api_error, '', UNREACHABLE, http_500"
     })
-    void read_error_explains_why_nothing_is_sent(int status, String type, String code, StopReason reason, String why) {
+    void refund_is_not_sent_if_fetching_payment_fails(
+            int status, String type, String code, StopReason reason, String why) {
         NotSent notSent = notSent(readFrom(0, List.of(new Replied(status, Map.of(), error(type, code, "")))));
 
         assertThat(notSent.reason()).isEqualTo(reason);
@@ -58,7 +59,7 @@ class StripeReadsTest extends ScriptedPayment {
     }
 
     @Test
-    void timeout_or_rate_limit_means_not_sent() {
+    void refund_is_not_sent_if_payment_lookup_times_out_or_is_throttled() {
         Duration wait = Duration.ofSeconds(7);
 
         assertThat(notSent(readFrom(0, List.of(new HttpResult.NoResponse("timeout")))))

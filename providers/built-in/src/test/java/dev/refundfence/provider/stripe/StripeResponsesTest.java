@@ -55,7 +55,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void awaiting_bank_details_shows_deadline_without_personal_data() {
+    void refund_awaiting_bank_details_shows_deadline_without_personal_data() {
         String body = refund("requires_action").replace("\"created\"", """
             "next_action":{"type":"display_details","display_details":{"expires_at":1800000000,\
             "email_sent":{"email_sent_to":"private@example.org"}}},"created"\
@@ -82,7 +82,8 @@ class StripeResponsesTest {
         "400, charge_not_refundable, No., false",
         "503, charge_already_refunded, No., false"
     })
-    void decline_can_signal_external_money(int status, String code, String message, boolean hint) {
+    void some_declines_trigger_check_for_dashboard_refunds_and_chargebacks(
+            int status, String code, String message, boolean hint) {
         String body = error("invalid_request_error", code, "").replace("private", message);
 
         assertThat(StripeResponses.sendResult(sendRequest(null), new Replied(status, Map.of(), body))
@@ -93,7 +94,7 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"charge_for_pending_refund_disputed, true", "declined, false"})
-    void failure_due_to_dispute_signals_external_money(String reason, boolean hint) {
+    void refund_that_fails_due_to_dispute_triggers_check_for_chargeback(String reason, boolean hint) {
         Replied failed = new Replied(200, Map.of(), StripeSends.failed(reason));
 
         assertThat(StripeResponses.lookupResult(sendRequest(null), failed)
@@ -109,7 +110,7 @@ class StripeResponsesTest {
         "canceled, failure_reason, insufficient_funds, DECLINE_UNCLEAR",
         "failed, failure_reason, insufficient_funds, INSUFFICIENT_BALANCE"
     })
-    void only_insufficient_funds_failure_waits_for_top_up(
+    void failed_refund_waits_for_top_up_only_if_funds_were_insufficient(
             String status, String field, String code, ReviewReason review) {
         assertThat(sent(
                         200,
@@ -143,7 +144,7 @@ class StripeResponsesTest {
         "1500, 1499, amount 14.99 EUR",
         "\"provider_key\":\", \"provider_key\":\"x, key x"
     })
-    void refund_differing_from_request_is_mismatch(String requested, String reported, String what) {
+    void response_that_differs_from_request_is_reported_as_mismatch(String requested, String reported, String what) {
         String body = refund("succeeded").replace(requested, reported);
 
         assertThat(sent(200, body))
@@ -155,7 +156,7 @@ class StripeResponsesTest {
     @ParameterizedTest
     @CsvSource({"charge_already_refunded, charge, charge_already_refunded", "amount_too_large, amount, amount_too_large"
     })
-    void payment_or_amount_error_means_declined(String code, String param, String declined) {
+    void refund_is_declined_when_stripe_rejects_payment_or_amount(String code, String param, String declined) {
         String body = error("invalid_request_error", code, param);
 
         assertThat(sent(400, body)).isEqualTo(new Declined(declined));
@@ -177,7 +178,7 @@ class StripeResponsesTest {
         "500, api_error, ''",
         "503, api_error, charge_already_refunded"
     })
-    void other_errors_leave_outcome_unknown(int status, String type, String code) {
+    void unrecognized_stripe_errors_leave_refund_outcome_unknown(int status, String type, String code) {
         assertThat(sent(status, error(type, code, "charge"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(status, error(type, code, "charge"))).isInstanceOf(Unknown.class);
     }
@@ -191,7 +192,7 @@ class StripeResponsesTest {
         "400, charge_already_refunded, false",
         "503, '', false"
     })
-    void only_account_rate_limit_error_slows_sending(int status, String code, boolean lowers) {
+    void sending_slows_down_only_when_account_hits_rate_limit(int status, String code, boolean lowers) {
         var response = new Replied(status, Map.of(), error("invalid_request_error", code, ""));
 
         assertThat(new StripeProvider().isRateLimited(response)).isEqualTo(lowers);
@@ -249,7 +250,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void evidence_identifies_refund_without_personal_data() {
+    void stored_response_identifies_refund_without_personal_data() {
         ProviderResult done =
                 StripeResponses.sendResult(sendRequest(null), new Replied(200, Map.of(), refund("succeeded")));
         ProviderResult rejected = StripeResponses.sendResult(

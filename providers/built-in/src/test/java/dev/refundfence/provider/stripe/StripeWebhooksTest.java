@@ -105,7 +105,7 @@ class StripeWebhooksTest {
         "v1.charge.dispute.closed, dp_1, true",
         "v1.refund.failed, re_1, false"
     })
-    void thin_event_without_refund_id_is_stored_whole(String type, String object, boolean isStoredWhole) {
+    void minimal_webhook_without_refund_id_is_stored_in_full(String type, String object, boolean isStoredWhole) {
         String thin = "{\"id\":\"evt_1\",\"type\":\"%s\",\"related_object\":{\"id\":\"%s\"}}".formatted(type, object);
 
         assertThat(event(thin).response().payload().equals(thin)).isEqualTo(isStoredWhole);
@@ -119,7 +119,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refund.created", "refund.updated", "refund.failed", "charge.refund.updated"})
-    void refund_event_matches_lookup_result(String type) {
+    void refund_webhook_gives_same_outcome_as_lookup(String type) {
         ProviderEvent event = event(body(type, refund("succeeded")));
 
         assertThat(event.id()).isEqualTo("evt_1");
@@ -137,7 +137,8 @@ class StripeWebhooksTest {
             "livemode":true,"account":"acct_seller"  | OfOtherAccount | OfOtherAccount
             "livemode":true                          | OfOtherAccount | OfOtherAccount
             """)
-    void event_identifies_seller_or_other_mode(String fields, String ofRefund, String ofDispute) {
+    void detects_webhook_for_connected_account_or_different_live_mode(
+            String fields, String ofRefund, String ofDispute) {
         assertThat(List.of(
                         body("refund.created", refund("succeeded")),
                         body("charge.dispute.created", "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\"}")))
@@ -147,7 +148,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void refunded_charge_event_reports_newest_refund() {
+    void webhook_for_refunded_charge_identifies_its_newest_refund() {
         String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
 
         assertThat(event(body("charge.refunded", charge)).refundRef().providerRefundId())
@@ -163,7 +164,8 @@ class StripeWebhooksTest {
         "charge.refunded, 25000, 500, 0",
         "charge.captured, 25000, 0,"
     })
-    void charge_event_reports_total_unless_partially_captured(String type, long authorised, long refunded, Long total) {
+    void charge_webhook_gives_refunded_total_unless_charge_was_partially_captured(
+            String type, long authorised, long refunded, Long total) {
         assertThat(StripeEvents.read("acct_1/test", body(type, charge(authorised, refunded, ""))))
                 .isEqualTo(
                         total == null
@@ -172,7 +174,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void refund_event_includes_payment_hint() {
+    void webhook_with_refunded_total_or_dispute_triggers_check_of_payment() {
         String disputed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(List.of(
@@ -185,7 +187,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void unreadable_dispute_event_still_flags_payment() {
+    void unreadable_dispute_webhook_still_triggers_check_of_payment() {
         String withoutId = "{\"payment_intent\":\"pi_1\",\"charge\":\"ch_1\"}";
 
         assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.created", withoutId)))
@@ -195,7 +197,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"x\":1", "\"status\":null", "\"status\":\"cancelled\"", "\"status\":\"paid\""})
-    void refund_with_legacy_status_is_reported_by_id(String status) {
+    void refund_with_legacy_status_is_recorded_with_status_unknown(String status) {
         String old = refund("old").replace("\"status\":\"old\"", status);
 
         assertThat(event(body("charge.refund.updated", old)).refund())
@@ -219,7 +221,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void dashboard_refund_is_reported_by_id_only() {
+    void dashboard_refund_is_identified_only_by_its_stripe_id() {
         String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
 
         assertThat(event(body("refund.created", byHand)).refundRef())
@@ -229,7 +231,7 @@ class StripeWebhooksTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "[]", "no JSON", "{\"id\":\"evt_1\"}", "{\"data\":{\"object\":{\"object\":\"refund\"}}}"})
-    void unreadable_authentic_webhook_is_stored_without_outcome(String text) {
+    void correctly_signed_but_unreadable_webhook_is_stored_without_outcome(String text) {
         ProviderEvent event = event(text);
 
         assertThat(event.id()).isNotEmpty();
@@ -281,7 +283,8 @@ class StripeWebhooksTest {
         "warning_under_review,,",
         "warning_closed,,"
     })
-    void dispute_has_both_payment_ids_and_inquiry_is_ignored(String word, String kind, Dispute.Status status) {
+    void dispute_webhook_includes_charge_and_intent_but_inquiries_are_ignored(
+            String word, String kind, Dispute.Status status) {
         String event = """
                 {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
                 "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}
@@ -310,7 +313,7 @@ class StripeWebhooksTest {
         "-5000 5000 -5000 2000,3000",
         "-5500 5500 -5400,5000"
     })
-    void lost_dispute_excludes_recovered_amount(String moves, long lost) {
+    void amount_of_lost_dispute_excludes_funds_that_stripe_reinstated(String moves, long lost) {
         String dispute = """
                 {"id":"dp_1","charge":"ch_1","status":"lost","currency":"eur","amount":5000,
                 "balance_transactions":[{"amount":%s}]}""".formatted(moves.replace(" ", "},{\"amount\":"));

@@ -81,7 +81,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void plain_jdk_client_would_retry() throws Exception {
+    void standard_jdk_client_retries_requests_unlike_ours() throws Exception {
         RawServer server = new RawServer(closingWithoutResponse());
         HttpRequest request = HttpRequest.newBuilder(server.address()).GET().build();
         try (HttpClient client = HttpClient.newHttpClient()) {
@@ -119,7 +119,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void refused_connection_means_not_sent() throws Exception {
+    void request_counts_as_not_sent_when_connection_is_refused() throws Exception {
         URI nobody;
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = URI.create("http://127.0.0.1:" + taken.getLocalPort());
@@ -129,7 +129,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void connect_timeout_means_not_sent() throws Exception {
+    void request_counts_as_not_sent_after_connect_timeout() throws Exception {
         // A listener with a full backlog: the next connection waits for ever.
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<Socket> queue = new ArrayList<>();
@@ -158,14 +158,14 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void unknown_host_means_not_sent() {
+    void request_counts_as_not_sent_when_host_is_unknown() {
         assertThat(read(URI.create("http://no-such-host.invalid"))).isInstanceOf(NeverSent.class);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "HTTP/1.1 200 OK\r\n", "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nonly the beginning"})
-    void read_timeout_bounds_whole_exchange(String beginning) throws Exception {
+    void read_timeout_limits_total_duration_of_request(String beginning) throws Exception {
         try (RawServer server = new RawServer(hangingAfter(beginning))) {
             assertThat(read(server.address())).isEqualTo(new NoResponse("read_timeout"));
             assertThat(server.requests()).hasSize(1);
