@@ -4,7 +4,7 @@
 --
 -- Text is compared byte for byte (utf8mb4_bin), so A and a are different keys.
 -- Times are UTC and come from the database's own clock. Amounts are integer minor units, such as cents.
--- There are no foreign keys, because their shared locks would deadlock concurrent refunds of one payment.
+-- Our own tables have no foreign keys, because their shared locks would deadlock concurrent refunds of one payment.
 -- ./refunds verify checks the references instead.
 -- The application's user cannot update or delete the rows of an append-only table (db/grants/afterMigrate.sql).
 -- A table with a content_since column holds text that may contain personal data. The column says when that text was stored, and

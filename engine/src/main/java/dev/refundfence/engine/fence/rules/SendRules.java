@@ -52,8 +52,8 @@ import org.jspecify.annotations.Nullable;
  * rule {@code possibleDuplicateNote} moves our refund to review. The refund's {@code pending_reason} shows the rule's note.
  *
  * <p>The refund's {@code waits_for} column holds the {@link StopReason} in lower case, or a reason prefixed with {@code held_} or
- * {@code review_}. It holds {@code provider} if no rule has stopped the refund. If {@code attempt} is also still 0, the refund is only
- * waiting for the rate limit.
+ * {@code review_}. It holds {@code provider} if no rule has stopped the refund. If {@code attempt} is also still 0, the refund is
+ * waiting for the rate limit, or for an instance that is configured with its provider account.
  *
  * <p>The rules are pure functions. Their facts are read while the payment is locked, so no other transaction can change them before the
  * send is recorded.
