@@ -42,6 +42,8 @@ class RecoveryPagesTest {
     @AfterEach
     void reset() {
         setState("cause = NULL, detail = NULL, last_data_loss_at = NULL");
+        // Ending recovery mode after a data loss pauses every provider.
+        desk.store.rows.execute("UPDATE provider_controls SET sends_paused = FALSE");
     }
 
     @Test
