@@ -364,18 +364,6 @@ public final class LockedOutflow {
         row.setSource(ReportSource.HISTORY);
     }
 
-    /**
-     * Gives a refund that was declared without an ID the provider's ID, unless another outflow has that ID. Otherwise the provider's webhook
-     * would add the same refund again, and operators might dismiss the copy that pays a request here, which would then be sent.
-     */
-    public void addProviderRefundId(String id) {
-        if (row.getKind() == OutflowKind.REFUND
-                && !outflow().hasProviderRefundId()
-                && Outflows.findRefund(sql, row.getProvider(), row.getProviderAccount(), id) == null) {
-            row.setReference(id);
-        }
-    }
-
     /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsDeclaredEarlierRefund}. */
     public void assignTo(RefundJobsRecord job) {
         if (outflow().isHistory()) {

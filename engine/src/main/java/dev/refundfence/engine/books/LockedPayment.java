@@ -424,6 +424,18 @@ public final class LockedPayment {
     }
 
     /**
+     * Takes an earlier refund out of what a request has seen, because it turns out to have paid that same request. For example, the shop
+     * declares 30.00 without an ID, requests 30.00, and then declares that both have the same key. Adyen's webhook adds the 30.00 again under
+     * its ID, and operators dismiss the declared copy. The webhook's copy must then stop the send as a possible duplicate.
+     */
+    public void subtractFromSeenAmount(long jobId, long minor) {
+        sql.update(REFUND_JOBS)
+                .set(REFUND_JOBS.SEEN_MINOR, DSL.greatest(REFUND_JOBS.SEEN_MINOR.minus(minor), DSL.inline(0L)))
+                .where(REFUND_JOBS.ID.eq(jobId), REFUND_JOBS.STATE.ne(RefundState.PAID_ANOTHER_WAY))
+                .execute();
+    }
+
+    /**
      * Lowers each refund's "seen" amount ({@code DuplicateRule}) when external money is returned or cancelled. For example, an operator
      * requests a refund while seeing the shop's open refund of 30.00, and the shop then cancels. If somebody later refunds 30.00 in the
      * dashboard, that money must not count as already seen.

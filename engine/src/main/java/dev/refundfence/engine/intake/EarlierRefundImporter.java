@@ -312,16 +312,15 @@ final class EarlierRefundImporter {
                     field + ": according to the provider or an operator, this refund was not paid. Remove the entry"
                             + OR_PAID_ANOTHER_WAY);
         }
-        // Without a key, the outflow remains external money, whose events must keep their reference.
-        if (key != null && refund.providerRefundId() != null) {
-            outflow.addProviderRefundId(refund.providerRefundId());
-        }
         boolean isNewlyDeclared =
                 key != null || (isHistory && !outflow.outflow().isHistory());
         if (isHistory) {
             outflow.markAsDeclaredEarlierRefund();
         }
         if (requested != null) {
+            if (outflow.outflow().isHistory()) {
+                payment.subtractFromSeenAmount(requested.getId(), refund.amountMinor());
+            }
             outflow.assignTo(requested);
         } else if (key != null) {
             storeAsSucceeded(key, refund, outflow);

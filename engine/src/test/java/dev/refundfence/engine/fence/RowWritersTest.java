@@ -44,6 +44,7 @@ class RowWritersTest {
                         "RefundSchedule.saveWakeUpIfChanged",
                         "RefundSchedule.admit",
                         "LockedPayment.lowerSeenAmounts",
+                        "LockedPayment.subtractFromSeenAmount",
                         "Jobs.markHandled");
     }
 
