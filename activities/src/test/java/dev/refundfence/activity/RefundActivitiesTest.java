@@ -84,7 +84,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void accepted_refund_has_a_desk_link() {
+    void claiming_refund_returns_link_to_its_page_for_support_staff() {
         var accepted = (IntakeResult.Accepted)
                 activities.accept(RefundRequest.of("shop", "r-1", store.payment(), 1500, "EUR"));
 
@@ -101,7 +101,7 @@ class RefundActivitiesTest {
         "DECLINED, FAIL, FAILED",
         "MISMATCH, MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void refund_changes_only_if_activity_matches_provider_response(
+    void activity_that_contradicts_providers_response_leaves_refund_unchanged(
             OutcomeKind response, Verdict verdict, RefundState state) {
         Fence fence = store.newClaim();
         provider.onNextCall(send -> new ProviderResult(
@@ -199,7 +199,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void activity_can_be_retried_if_database_commit_is_unconfirmed() {
+    void activity_can_be_retried_if_commit_acknowledgement_is_lost() {
         Fence fence = store.newStartedSend();
         database.loseNextResponseTo("commit");
 

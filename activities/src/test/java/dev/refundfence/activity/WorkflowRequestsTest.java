@@ -96,7 +96,7 @@ class WorkflowRequestsTest {
     }
 
     @Test
-    void unsigned_request_is_accepted_only_if_it_repeats_accepted_request() {
+    void exact_repeat_of_accepted_request_needs_no_signature() {
         requiringSignatures.accept(NEW_SECRET.sign(request));
 
         assertThat(requiringSignatures.accept(request)).isInstanceOf(IntakeResult.AlreadyAccepted.class);

@@ -254,7 +254,7 @@ class ScaleTest {
     }
 
     @Test
-    void event_matching_reaches_end_of_large_backlog() {
+    void webhook_is_matched_to_refund_despite_many_unmatched_webhooks() {
         store.asOwner(
                 "UPDATE refund_jobs SET provider_refund_id = (SELECT provider_refund_id FROM provider_observations"
                         + " WHERE dedup_key = 'succeeded-a-0') WHERE operation_key = 'pending-a-0'");

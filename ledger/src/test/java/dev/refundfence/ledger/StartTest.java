@@ -41,7 +41,7 @@ class StartTest {
     }
 
     @Test
-    void error_omits_password_when_database_is_unreachable() {
+    void database_unreachable_error_does_not_reveal_password() {
         String url = "jdbc:mysql://root:hidden@127.0.0.1:9/books?password=hidden";
 
         assertThatThrownBy(new DatabaseCheck(new DriverManagerDataSource(url), url)::checkServer)
@@ -64,7 +64,7 @@ class StartTest {
     }
 
     @Test
-    void waits_for_slow_database() {
+    void startup_waits_for_database_that_is_slow_to_connect() {
         try (TestLedger ledger = TestLedger.start(
                 DatabaseServer.shared().freshSchema(),
                 "--spring.datasource.hikari.data-source-properties.socketFactory=" + LateAtFirst.class.getName())) {
@@ -111,7 +111,7 @@ class StartTest {
     }
 
     @Test
-    void requires_read_committed_isolation() {
+    void startup_fails_unless_transaction_isolation_is_read_committed() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.transaction-isolation=TRANSACTION_REPEATABLE_READ"))
@@ -120,7 +120,7 @@ class StartTest {
     }
 
     @Test
-    void startup_fails_if_driver_counts_changed_instead_of_matched_rows() {
+    void startup_fails_if_mysql_driver_has_use_affected_rows_enabled() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.data-source-properties.useAffectedRows=true"))
@@ -131,7 +131,7 @@ class StartTest {
     @Test
     @Tag("long")
     @Tag("ledger")
-    void error_includes_port_number_when_port_is_busy() {
+    void startup_fails_if_port_is_already_in_use() {
         TestLedger first = TestLedger.shared();
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(

@@ -24,7 +24,10 @@ public enum BatchProblem implements ProblemCode {
     NOT_ALLOWED(403, "Not allowed"),
     /** The batch requires approval. Ask an approver to start it in the desk. */
     APPROVAL_REQUIRED(403, "Approval required"),
-    /** The {@code digest} does not match the batch's preview. Retrieve the batch, and send its current {@code digest}. */
+    /**
+     * The {@code digest} that you sent does not identify the batch's current preview. Retrieve the batch, and send its current
+     * {@code digest}.
+     */
     DIGEST_MISMATCH(409, "Digest mismatch"),
     /** The batch's state does not allow this action. Check its {@code state}. */
     WRONG_STATE(409, "Wrong state");

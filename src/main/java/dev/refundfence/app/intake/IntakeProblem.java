@@ -23,7 +23,10 @@ enum IntakeProblem implements ProblemCode {
     BODY_INVALID(400, "Body invalid"),
     /** The idempotency key was already used with different parameters. Check the existing refund. A new key creates a second refund. */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
-    /** You or an operator cancelled this idempotency key, so it will never be paid. Treat the refund as cancelled, and stop retrying. */
+    /**
+     * You or an operator cancelled the refund with this idempotency key, so it will never be paid. Treat the refund as cancelled, and stop
+     * retrying.
+     */
     OPERATION_KEY_CANCELLED(422, "Operation key cancelled"),
     /**
      * The payment is not registered, or the provider has not captured it. Check the ID or register the payment, then retry with the same

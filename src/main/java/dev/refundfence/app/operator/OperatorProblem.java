@@ -42,20 +42,25 @@ public enum OperatorProblem implements ProblemCode {
     /** This decision cannot be applied to several refunds together. Decide each refund individually. */
     BULK_NOT_SUPPORTED(409, "Bulk decision not supported"),
     /**
-     * This decision is only for unpaid refunds, but our records show that this refund was paid. Confirm the refund as paid, or dismiss the
-     * payout if it is wrong.
+     * The decision that you chose is only for unpaid refunds, but our records show that this refund was paid. Confirm the refund as paid,
+     * or dismiss our record of that payout if the record is wrong.
      */
     PAYOUT_RECORDED(409, "Refund recorded as paid"),
     /**
-     * The customer may already have received this money another way. Wait for the provider's confirmation, or choose {@code already_paid}
-     * or {@code both_owed} first.
+     * The customer may already have received this money another way. Wait for the provider to confirm the other refund or chargeback, or
+     * first decide whether it replaces this refund ({@code already_paid}) or the customer is owed both ({@code both_owed}).
      */
     MAY_BE_PAID(409, "Possible duplicate"),
     /** The payment is disputed. Wait for the dispute to close before you make a manual payout. */
     PAYMENT_DISPUTED(409, "Payment disputed"),
-    /** The payment could not be verified with the provider before a manual payout. Retry, or follow the steps in {@code detail}. */
+    /**
+     * A manual payout requires checking the payment with the provider, and that check failed. Retry, or follow the steps in {@code detail}.
+     */
     PAYMENT_UNREAD(409, "Payment not verified"),
-    /** The provider may have paid the refund since we last checked. Choose {@code look_up_again} first. */
+    /**
+     * The provider may have paid the refund since we last checked. Check with the provider again first, by choosing the decision
+     * {@code look_up_again}.
+     */
     LOOK_UP_FIRST(409, "Lookup required"),
     /** The provider may still process the refund. Retry later. */
     TOO_EARLY(409, "Too early"),
@@ -81,7 +86,10 @@ public enum OperatorProblem implements ProblemCode {
     PROVIDER_UNKNOWN(409, "Provider not configured"),
     /** The refund would exceed the caller's daily limit. Approve it after 00:00 UTC, or raise the limit. */
     DAILY_LIMIT_EXCEEDED(409, "Daily limit exceeded"),
-    /** The {@code changed_at} field is missing or out of date. Retrieve the provider, and send its current {@code changed_at}. */
+    /**
+     * Your request's {@code changed_at} field is missing, or the provider was paused or resumed since that time. Retrieve the provider, and
+     * send its current {@code changed_at}.
+     */
     PAUSE_CHANGED(409, "Pause changed"),
     /** The recovery command does not apply in the current state. See {@code detail}. */
     RECOVERY_COMMAND_REJECTED(409, "Recovery command rejected"),
@@ -93,7 +101,10 @@ public enum OperatorProblem implements ProblemCode {
     FILE_SUSPICIOUS(422, "File may be incorrect"),
     /** The settlement file has not been processed yet. Wait, or upload it again if its state is {@code interrupted}. */
     FILE_NOT_PROCESSED(409, "File not processed"),
-    /** No unresolved difference between the settlement file and our records has this {@code digest}. Retrieve the statement again. */
+    /**
+     * This difference between the settlement file and our records has changed, or is already resolved. Retrieve the file's differences
+     * again, and use the current {@code digest}.
+     */
     DIFFERENCE_CHANGED(409, "Difference changed"),
     /** Too many settlement files are being processed. Retry in a minute. */
     TOO_MANY_FILES(429, "Too many files"),

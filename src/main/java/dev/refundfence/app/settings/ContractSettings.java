@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param notFoundSpan the minimum time between the first and last lookups that find nothing
  * @param maxRequestsPerLookup how many requests one lookup may make
  * @param polling The delays between lookups of a pending refund, such as {@code 1s,5s,1m}. The last delay repeats.
- * @param pollingWithWebhooks replaces {@code polling} when {@code webhook-secrets} is set
+ * @param pollingWithWebhooks the delays between lookups of a pending refund, used instead of {@code polling} if webhooks are configured
  * @param pendingFor how long a refund can be pending before it needs review
  * @param unknownFor how long a refund's outcome can be unknown before it needs review
  * @param maxInFlight the longest time that the provider might take to execute a request after we send it
- * @param webhookIsProof whether a verified webhook decides a refund's result without a confirming lookup
+ * @param webhookIsProof whether to trust a correctly signed webhook without confirming it through the provider's API
  */
 record ContractSettings(
         @Nullable Duration keyLife,

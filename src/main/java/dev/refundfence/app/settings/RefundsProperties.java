@@ -30,13 +30,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param lease How long a worker's claim on a refund lasts before another worker can take over. Extended automatically for providers with
  *     long timeouts.
  * @param sweepEvery the delay between housekeeping runs, which do work such as erasing expired personal data
- * @param admissionTimeout How long a refund taken from the queue waits for a worker before it is dispatched again. Keep it above Temporal's
- *     10s workflow task timeout.
+ * @param admissionTimeout How long to wait for a worker to pick up a queued refund whose turn has come, before starting or signaling its
+ *     workflow again. Keep it above Temporal's 10s workflow task timeout.
  * @param retention How long to keep text that may contain personal data, such as reasons and metadata (see docs/how-to/retention.md). Must
  *     be the same on all instances.
- * @param duplicateThresholdPercent The threshold for possible duplicates, as a percentage of the refund. A refund needs review if external
- *     money that its requester has not seen, such as a dashboard refund, reaches this threshold (see docs/explanation/duplicates.md). With
- *     0, any unseen amount triggers a review. Must be the same on all instances.
+ * @param duplicateThresholdPercent The threshold for possible duplicates, as a percentage of the refund. A refund needs review if the
+ *     customer already got this share of it another way, such as a dashboard refund, and whoever requested the refund did not know (see
+ *     docs/explanation/duplicates.md). With 0, even the smallest such amount triggers a review. Must be the same on all instances.
  * @param db the database
  * @param callers the callers that may request refunds, over HTTP or through Temporal, by name
  * @param signatureWindow the maximum difference between a signature's timestamp and our clock
@@ -120,10 +120,11 @@ public record RefundsProperties(
      * @param migrationUser Required for {@code migrate}. The user that creates tables and grants privileges.
      * @param migrationPassword The migration user's password. {@code serve} does not start if this is set.
      * @param migrationPasswordFile a file that contains the migration user's password
-     * @param userHosts The hosts of the application user's MySQL accounts, such as {@code 10.0.1.%}, for {@code migrate}. Detected
-     *     automatically if possible, otherwise {@code %}.
+     * @param userHosts The host part of each MySQL account that {@code migrate} grants the application's privileges to, such as
+     *     {@code 10.0.1.%}. By default, {@code migrate} detects the hosts, or uses {@code %} if it cannot.
      * @param requestTimeout how long an HTTP request waits for the database before it fails with 503 or 429
-     * @param checkEvery how often each instance checks for data loss, and that the Temporal namespace still belongs to this database
+     * @param checkEvery how often each instance checks that the database has not lost data, and that the Temporal namespace is not being
+     *     used with a different database
      */
     public record Db(
             @Nullable String url,
@@ -346,10 +347,10 @@ public record RefundsProperties(
     /**
      * How much operators can refund or resolve without a second approval. A currency needs both limits.
      *
-     * @param perPayment The total that reviewers can refund or resolve on one payment without a second approval, in minor units. By
-     *     default, and in unlisted currencies, a second approval is always required.
-     * @param perDay The total that all reviewers together can refund or resolve in one day (UTC) without a second approval, in minor units.
-     *     Required for each currency in {@code per-payment}.
+     * @param perPayment The total per payment, in minor units, that operators can refund or make review decisions about without a second
+     *     approval. By default, and in unlisted currencies, a second approval is always required.
+     * @param perDay The total per day (UTC), in minor units, that all operators together can refund or make review decisions about without
+     *     a second approval. Required for each currency in {@code per-payment}.
      */
     public record Alone(
             @DefaultValue Map<String, Long> perPayment,

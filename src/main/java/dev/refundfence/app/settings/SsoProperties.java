@@ -20,7 +20,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param issuer The OpenID Connect issuer URL, exactly as it appears in tokens. Setting it turns on single sign-on.
  * @param clientId Required for single sign-on. The desk's OAuth client ID.
  * @param clientSecret Required for single sign-on. The desk's OAuth client secret.
- * @param scopes The OAuth scopes to request. They must yield the person claim, the groups claim and a refresh token.
+ * @param scopes The OAuth scopes to request. With these scopes, the identity provider must return a refresh token and the claims named in
+ *     {@code person-claim} and {@code groups-claim}.
  * @param authorizationParameters extra parameters for the authorization request, such as {@code access_type=offline}
  * @param personClaim Required for single sign-on. A claim that identifies a person across all their accounts, and that users cannot change
  *     themselves.

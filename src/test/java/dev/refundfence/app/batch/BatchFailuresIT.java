@@ -38,7 +38,7 @@ class BatchFailuresIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void full_refund_batch_succeeds_after_cancelling_wrong_batch(String provider) {
+    void payments_can_be_fully_refunded_after_mistaken_batch_is_cancelled(String provider) {
         List<Purchase> purchases =
                 Stream.generate(() -> Purchase.at(provider)).limit(3).toList();
         ShopBatch wrong = upload(purchases, "tenth", "100", "10");
@@ -76,7 +76,7 @@ class BatchFailuresIT {
     }
 
     @Test
-    void corrected_file_refunds_everyone_after_wrong_captured_amounts() {
+    void corrected_file_refunds_everyone_after_first_file_overstated_captured_amounts() {
         List<Purchase> purchases = captureUnregistered("stripe", 14);
         List<Purchase> registeredByShop = purchases.subList(0, 3);
         registeredByShop.forEach(purchase -> register(purchase, 10_000));
@@ -98,7 +98,7 @@ class BatchFailuresIT {
     }
 
     @Test
-    void ten_adyen_declines_pause_batch() {
+    void batch_is_paused_after_adyen_declines_ten_refunds() {
         List<Purchase> purchases = captureUnregistered("adyen", 14);
         List<Purchase> firstTen = purchases.subList(0, 10);
         List<Purchase> others = purchases.subList(10, 14);
@@ -121,7 +121,7 @@ class BatchFailuresIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void cancel_during_outage_refunds_only_lines_already_sent(String provider) {
+    void batch_cancelled_during_outage_pays_only_refunds_already_sent(String provider) {
         List<Purchase> purchases = captureUnregistered(provider, 14);
         ShopBatch batch = upload(purchases, "line", "100", "30");
 

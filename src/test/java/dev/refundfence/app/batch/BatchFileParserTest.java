@@ -37,7 +37,7 @@ class BatchFileParserTest {
                 "operation_key,payment_id,amount,currency,reason\nk,p,12.50,EUR,\"late, again\"",
                 "operation_key,payment_id,amount,currency,outcome,code,detail\nk,p,12.50,EUR,rejected,x,y\n"
             })
-    void all_file_formats_parse_to_same_refund(String text) throws IOException {
+    void different_delimiters_and_header_styles_parse_to_same_refund(String text) throws IOException {
         assertThat(requests(text)).singleElement().satisfies(request -> {
             assertThat(request.key().value() + " " + request.paymentId()).isEqualTo("k p");
             assertThat(new Money(request.amountMinor(), request.currency())).isEqualTo(new Money(1250, "EUR"));
@@ -56,7 +56,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void parses_provider_fields_and_omits_empty_cells() throws IOException {
+    void provider_field_columns_are_parsed_and_empty_cells_are_omitted() throws IOException {
         List<BatchLine.Request> lines = requests("""
                 operation_key,payment_id,amount,currency,provider_fields.reverse_transfer,provider_fields.store
                 a,p,1,EUR,FALSE,
@@ -108,7 +108,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void rows_for_order_items_without_amount_are_skipped() throws IOException {
+    void extra_rows_of_same_order_without_amount_are_skipped() throws IOException {
         List<BatchLine> lines = read(utf8(HEADER + "k,p,90,EUR\nk,p,,\nk,,,\nl,q,,\n"));
 
         assertThat(lines)
@@ -135,7 +135,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void invalid_header_error_explains_fix() {
+    void error_for_invalid_header_names_unknown_or_missing_columns() {
         assertThat(rejection("operation_key,payment_id,amount,amount_minor,currency\nk,p,5,5,EUR\n"))
                 .startsWith("header_invalid line 1: unknown columns: amount.");
         assertThat(rejection("operation_key,payment,amount,currency\nk,p,5,EUR\n"))

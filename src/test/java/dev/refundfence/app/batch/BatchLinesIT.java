@@ -27,7 +27,7 @@ class BatchLinesIT {
     private static final int TRIAL_LINES = 10;
 
     @Test
-    void lines_cancelled_during_pause_are_never_refunded() {
+    void refunds_cancelled_while_batch_is_paused_are_never_paid() {
         List<Purchase> purchases = captureUnregistered("stripe", 14);
         Purchase submitted = purchases.get(9);
         Purchase waiting = purchases.get(10);
@@ -56,7 +56,7 @@ class BatchLinesIT {
     }
 
     @Test
-    void retrying_cancelled_batch_skips_lines_cancelled_individually() {
+    void retrying_cancelled_batch_skips_refunds_that_were_cancelled_individually() {
         List<Purchase> purchases = captureUnregistered("stripe", 12);
         ShopBatch batch = upload(purchases, TICKET, "100", "20");
         whileTrialIsUnsent(batch, () -> {

@@ -123,7 +123,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void rejects_excess_or_duplicate_sheets_before_reading() throws IOException {
+    void rejects_workbook_with_too_many_or_duplicate_sheets() throws IOException {
         String many = IntStream.range(0, 101)
                 .mapToObj("<sheet r:id=\"s%d\"/>"::formatted)
                 .collect(joining());
@@ -137,7 +137,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void parsing_times_out_while_waiting_for_another_workbook() throws IOException {
+    void upload_times_out_if_another_workbook_is_still_being_parsed() throws IOException {
         try (var upload = new UploadedFile()) {
             upload.receive(new ByteArrayInputStream(new Workbook(HEADER, GOOD).bytes()), 1 << 20);
             List<Throwable> meanwhile = new ArrayList<>();

@@ -35,7 +35,7 @@ class ExportKindsIT {
     private final Shop shop = Shop.at(STACK, SHOP.caller());
 
     @Test
-    void ticket_export_refunds_each_ticket_unless_customer_was_refunded() {
+    void batch_refunds_each_ticket_but_skips_payment_that_was_already_refunded() {
         var file = new StringBuilder("Payment,Ticket\n");
         List<String> orders =
                 IntStream.range(0, 5).mapToObj(i -> "pi_two_tickets_" + i).toList();
@@ -63,7 +63,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void shopify_orders_are_refunded_once() {
+    void shopify_order_spanning_several_rows_is_refunded_once() {
         Map.of("45001", 9_000L, "45002", 4_500L, "45003", 4_500L).forEach((order, minor) -> {
             STRIPE.capture("pi_order_" + order, minor, "eur");
             shop.register(
@@ -96,7 +96,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void batch_from_adyen_export_refunds_only_amounts_owed() throws InterruptedException {
+    void batch_from_adyen_export_skips_refused_cancelled_and_already_refunded_payments() throws InterruptedException {
         FakeProvider adyen = SharedStack.OTHERS.get("adyen");
         List<String> ids = IntStream.range(0, 4)
                 .mapToObj(i -> adyen.paymentId(4_900_001 + i))
@@ -160,7 +160,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void retried_batch_still_warns_when_refund_exceeds_exported_amount() throws IOException, InterruptedException {
+    void reuploaded_batch_still_warns_if_refund_exceeds_amount_in_original_file() throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
         ShopBatch export = ShopBatch.upload(
                 "occasion=no-show&provider=stripe&provider_payment_id_column=Payment&amount=all",

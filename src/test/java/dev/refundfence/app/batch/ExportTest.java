@@ -88,7 +88,7 @@ class ExportTest {
     }
 
     @Test
-    void csv_row_with_explicit_amount_needs_unique_operation_key() throws IOException {
+    void row_whose_amount_comes_from_column_needs_its_own_operation_key() throws IOException {
         byte[] file = "id,Amount,Currency\nch_1,45.00,eur\n".getBytes(UTF_8);
         String result = "operation_key,payment_id,amount,currency,code\nk,p,45.00,EUR,key_repeated\nl,p,45.00,EUR,\n";
 
@@ -103,7 +103,7 @@ class ExportTest {
     }
 
     @Test
-    void operation_keys_do_not_depend_on_export_layout() throws IOException {
+    void same_payment_gets_same_operation_key_in_differently_formatted_files() throws IOException {
         List<String> first = keys("id,Amount,Currency\nch_1,45.00,eur\nch_2,45.00,eur\n".getBytes(UTF_8), FROM_COLUMN);
         List<String> second = keys(
                 "Name, first;ID\r\nEve;ch_3\r\nBob;ch_2\r\nAnn;ch_1\r\n".getBytes(UTF_16),
@@ -113,7 +113,7 @@ class ExportTest {
     }
 
     @Test
-    void rows_of_same_payment_merge_unless_they_are_different_items() throws IOException {
+    void rows_of_same_payment_share_one_refund_unless_item_column_differs() throws IOException {
         byte[] tickets = "id,Ticket\nch_1,ann@example.com\nch_1,bob@example.com\n".getBytes(UTF_8);
         String each = STRIPE + "&amount=20.00&currency=EUR";
 
@@ -147,7 +147,7 @@ class ExportTest {
     }
 
     @Test
-    void fixed_refund_amount_is_not_applied_to_other_currencies() throws IOException {
+    void row_is_rejected_if_its_currency_differs_from_fixed_refund_amount() throws IOException {
         assertThat(read(
                         "id,Currency\nch_1,eur\nch_2,gbp\n",
                         STRIPE + "&amount=20&currency=eur&currency_column=Currency"))
@@ -165,7 +165,7 @@ class ExportTest {
     }
 
     @Test
-    void duplicate_and_empty_headers_are_identified_by_position() throws IOException {
+    void columns_with_duplicate_or_empty_headers_are_selected_by_position() throws IOException {
         String file = ",id,Amount,amount,Currency\nAnn,ch_1,45.00,5.00,eur\n";
 
         assertThatThrownBy(() -> read(file, FROM_COLUMN))
@@ -221,7 +221,7 @@ class ExportTest {
     }
 
     @Test
-    void order_number_is_kept_by_default() throws IOException {
+    void order_number_column_is_detected_and_stored_by_default() throws IOException {
         byte[] file = "id,Order Number,Invoice\nch_1,A-7,R-9\n".getBytes(UTF_8);
 
         assertThat(Exports.firstLine(file, ALL)).containsEntry("order_number", "A-7");
@@ -256,7 +256,7 @@ class ExportTest {
             id;Amount;Currency | ch_1;n/a;eur      |
             id;Seats           | ch_1;2            |
             """)
-    void parser_keeps_exported_payment_amount_for_full_refunds(String header, String row, Long shownMinor)
+    void full_refund_row_remembers_payment_amount_shown_in_file(String header, String row, Long shownMinor)
             throws IOException {
         assertThat(Exports.parse((header + "\n" + row + "\n").getBytes(UTF_8), ALL))
                 .extracting("request.export")
@@ -264,7 +264,7 @@ class ExportTest {
     }
 
     @Test
-    void batch_result_csv_keeps_amount_and_refund_status_from_export() throws IOException {
+    void reuploaded_result_file_keeps_amount_and_refund_status_of_original_file() throws IOException {
         byte[] file =
                 "id,Ticket,Amount,Currency,Status\nch_1,1,45.00,eur,Paid\nch_1,2,45.00,eur,Refunded\n".getBytes(UTF_8);
         String tickets = STRIPE + "&amount=20&currency=EUR&item_column=Ticket&customer_column=Ticket";

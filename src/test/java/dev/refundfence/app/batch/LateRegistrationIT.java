@@ -40,7 +40,7 @@ class LateRegistrationIT {
     private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
 
     @Test
-    void shop_can_add_its_id_to_payment_imported_by_batch() throws IOException {
+    void caller_can_register_own_id_for_payment_that_batch_imported() throws IOException {
         SharedStack.STRIPE.capture("pi_late_1", 8_000, "eur");
         refundTwentyFromExport("ch_late_1");
 

@@ -34,7 +34,7 @@ class ManySellersIT {
     private Path folder;
 
     @Test
-    void batch_neither_refunds_twice_nor_delays_other_sellers() throws IOException {
+    void disconnected_or_underfunded_seller_does_not_block_other_sellers_refunds() throws IOException {
         try (var stripe = new FakeStripe();
                 var scene = new BatchScene(
                         folder,

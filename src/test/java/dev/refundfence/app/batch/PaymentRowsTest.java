@@ -49,7 +49,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void payment_amount_comes_from_capture_row() throws IOException {
+    void refund_amount_is_taken_from_capture_row_of_adyen_report() throws IOException {
         List<String> rows =
                 List.of("P1,Authorised,EUR,60.00\n", "P1,SentForSettle,EUR,45.00\n", "P1,Settled,EUR,44.10\n");
 
@@ -72,7 +72,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void amount_is_unknown_for_payment_with_several_captures() throws IOException {
+    void full_refund_is_rejected_for_payment_with_several_capture_rows() throws IOException {
         List<String> rows = List.of("P1,Settled,EUR,30.00\n", "P1,Settled,EUR,15.00\n");
 
         assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=all")).containsExactly("several_captures");
@@ -80,20 +80,20 @@ class PaymentRowsTest {
     }
 
     @Test
-    void warns_of_earlier_refund_in_export_without_status_column() throws IOException {
+    void refunded_row_is_flagged_even_if_uploader_selects_no_status_column() throws IOException {
         assertThat(read(ADYEN_HEADER, List.of("P1,Refunded,EUR,45.00\n"), ADYEN + "&amount=20&status_column="))
                 .containsExactly("P1 20.00 EUR, refunded in file");
     }
 
     @Test
-    void rows_with_corrupt_ids_are_not_merged() throws IOException {
+    void rows_whose_ids_were_rounded_by_spreadsheet_are_rejected_separately() throws IOException {
         List<String> rows = List.of("8.51546E+15,Settled,EUR,45.00\n", "8.51546E+15,Settled,EUR,45.00\n");
 
         assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly("id_corrupted", "id_corrupted");
     }
 
     @Test
-    void malformed_payment_row_rejects_file() {
+    void whole_file_is_rejected_if_one_row_is_truncated() {
         List<String> rows = List.of("P1,Settled,EUR,45.00\n", "P1,Refun");
 
         assertThatThrownBy(() -> read(ADYEN_HEADER, rows, ADYEN + "&amount=20"))
@@ -145,7 +145,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void unknown_export_format_falls_back_to_common_status_names() throws IOException {
+    void statuses_like_paid_and_refunded_are_recognized_in_unknown_export_format() throws IOException {
         List<String> rows = List.of("pi_1,Refunded\n", "pi_2,Failed\n", "pi_1,Paid\n", "pi_2,Paid\n");
 
         assertThat(read("id,Status\n", rows, "occasion=x&provider=stripe&provider_payment_id_column=id&amount=all"))

@@ -55,7 +55,7 @@ class SubmitIT {
     }
 
     @Test
-    void rerun_after_killed_command_refunds_each_line_once() throws Exception {
+    void rerunning_killed_submit_command_pays_each_refund_once() throws Exception {
         NightlyFile batch = new NightlyFile(Integer.getInteger("submit.lines", 1_000));
         int accepted = batch.lines() - batch.rejected();
         IntStream.range(0, batch.payments())

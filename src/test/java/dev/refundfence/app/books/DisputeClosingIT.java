@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DisputeClosingIT {
 
     @Test
-    void shop_cannot_close_chargeback_reported_by_adyen() throws InterruptedException {
+    void shop_cannot_unblock_refunds_while_adyen_reports_chargeback() throws InterruptedException {
         Purchase purchase = chargedBack();
         purchase.markDisputed(true);
         purchase.markDisputed(false);

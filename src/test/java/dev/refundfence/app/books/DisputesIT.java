@@ -47,7 +47,7 @@ class DisputesIT {
     }
 
     @Test
-    void lost_dispute_of_same_amount_sends_refund_to_review() {
+    void refund_needs_review_after_chargeback_of_same_amount() {
         takes("same");
         tell("created", "same", "needs_response", 3_000);
         assertThat(refund("same", "same").text("pending_reason")).startsWith("held: the payment is disputed");

@@ -53,7 +53,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void dashboard_refund_blocks_larger_refund_request(String provider) throws InterruptedException {
+    void refund_is_flagged_as_duplicate_of_slightly_smaller_dashboard_refund(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.rows().age(Duration.ofDays(2));
@@ -74,7 +74,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, needs_response, lost", "adyen, CHARGEBACK, SECOND_CHARGEBACK"})
-    void held_refund_is_sent_after_much_smaller_dispute_is_lost(String provider, String open, String lost)
+    void refund_delayed_by_much_smaller_dispute_is_sent_after_losing_it(String provider, String open, String lost)
             throws InterruptedException {
         Purchase purchase = Purchase.at(provider, 20_000);
         purchase.fake().limitDisputeTo(purchase.id(), 2_000);
@@ -94,7 +94,7 @@ class DuplicateRuleIT {
 
     /** Stripe documents {@code charge_disputed} for a charge that was charged back, and does not say whether a part is enough. */
     @Test
-    void refund_declined_after_a_small_lost_dispute_needs_review() throws InterruptedException {
+    void refund_that_stripe_declines_after_partial_chargeback_needs_review() throws InterruptedException {
         Purchase purchase = Purchase.at("stripe", 20_000);
         SharedStack.STRIPE.rejectAlways(purchase.id(), "\"code\":\"charge_disputed\"");
         purchase.fake().limitDisputeTo(purchase.id(), 2_000);
@@ -134,7 +134,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, dashboard", "stripe, desk", "adyen, dashboard", "adyen, desk"})
-    void balance_top_up_does_not_send_refund_already_paid_elsewhere(String provider, String replacedAt)
+    void refund_waiting_for_funds_is_not_resent_if_customer_was_refunded_meanwhile(String provider, String replacedAt)
             throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         purchase.fake().simulateLowBalance(purchase.id());
@@ -172,7 +172,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, needs_response, won", "adyen, CHARGEBACK, CHARGEBACK_REVERSED"})
-    void operator_cancels_a_held_refund(String provider, String open, String won) throws InterruptedException {
+    void operator_can_cancel_refund_waiting_for_dispute_to_end(String provider, String open, String won) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         purchase.reportDispute(open);
         purchase.ask(REFUND, 3_000);
@@ -194,7 +194,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void refund_paid_another_way_is_not_reported_as_failed(String provider) throws InterruptedException {
+    void refund_already_paid_in_provider_dashboard_is_not_reported_as_failed(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.ask(REFUND, 3_000);

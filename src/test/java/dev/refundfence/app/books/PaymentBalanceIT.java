@@ -55,7 +55,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void proposed_manual_payout_blocks_new_refund_request() {
+    void new_refund_is_rejected_while_manual_payout_awaits_approval() {
         PaymentScene payment = captured("transferred", 10_000, "EUR");
         payment.refund(10_000, "succeeded");
         payment.comesBack();
@@ -89,7 +89,7 @@ class PaymentBalanceIT {
 
     /** One operator may refund and decide up to 50.00 CHF alone. */
     @Test
-    void reviewer_cannot_confirm_own_refund_with_fake_settlement_line() throws IOException {
+    void operator_cannot_mark_unapproved_refund_paid_using_forged_settlement_file() throws IOException {
         PaymentScene payment = captured("alone", 10_000, "CHF");
         payment.operatorAsks(6_000);
 
@@ -104,7 +104,7 @@ class PaymentBalanceIT {
 
     /** This shop's daily limit is the payment's amount. */
     @Test
-    void shop_can_refund_after_operators_competing_request_is_rejected() {
+    void rejecting_operators_refund_request_frees_amount_for_shops_refund() {
         try (Shop limited = Shop.at(STACK, "limited")) {
             PaymentScene payment =
                     captured(new PaymentScene(limited, "limited", "withdrawn", new Money(10_000, "EUR")));
@@ -124,7 +124,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void rejects_manual_payout_for_returned_refund_of_disputed_payment() {
+    void bounced_refund_cannot_be_paid_manually_if_payment_is_disputed() {
         PaymentScene payment = captured("contested_refund", 8_400, "EUR");
         payment.refund(8_400, "succeeded");
         payment.dispute("created", "needs_response");
@@ -166,7 +166,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void release_of_uncaptured_amount_is_not_counted_as_refund() {
+    void uncaptured_amount_that_stripe_lists_as_refund_is_not_deducted() {
         PaymentScene payment = registered(scene("partial", 9_000, "EUR"));
         STRIPE.capturePartWithRestAsRefund(payment.atStripe(), 9_000, 16_000, "eur");
 
@@ -198,7 +198,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void refund_in_currency_without_approval_limit_is_held() {
+    void refund_needs_approval_if_its_currency_has_no_configured_threshold() {
         PaymentScene payment = captured("kronor", 9_000_000, "SEK");
 
         assertThat(payment.ask("kronor", 9_000_000).text("pending_reason")).startsWith("held:");

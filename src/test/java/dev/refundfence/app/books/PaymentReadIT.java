@@ -39,7 +39,7 @@ class PaymentReadIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"USD", "ISK"})
-    void refund_is_not_sent_if_payment_has_wrong_currency(String currency) {
+    void refund_fails_if_payment_currency_differs_at_stripe(String currency) {
         String name = "as" + currency;
         STRIPE.capture("pi_" + name, 9_000_000, "eur");
         register(name, "pi_" + name, 90_000, currency);
@@ -84,7 +84,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void finds_refund_made_before_payment_registration() {
+    void dashboard_refund_made_before_payment_was_registered_is_detected() {
         STRIPE.capture("pi_earlier", 10_000, "eur");
         STRIPE.refundInDashboard("pi_earlier", 3_000);
 
@@ -110,7 +110,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void ten_concurrent_refunds_do_not_block_each_other() {
+    void ten_concurrent_refunds_of_one_payment_all_succeed() {
         STRIPE.capture("pi_many", 10_000, "eur");
         register("many", "pi_many", 10_000, "EUR");
         List<String> keys = IntStream.range(0, 10).mapToObj(i -> "many-" + i).toList();

@@ -63,7 +63,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void bank_reference_is_fetched_after_stripe_webhook() {
+    void refund_can_be_found_by_bank_reference_from_stripe_webhook() {
         refund("thin", "succeeded");
         tell(STRIPE.latestRefundEventJson("evt_arn", "refund.updated", "pi_thin")
                 .replace(
@@ -87,7 +87,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void converted_refund_is_recorded_in_currency_actually_paid() {
+    void refund_paid_in_another_currency_is_recorded_in_that_currency() {
         STRIPE.showRefundsInCurrency("pi_rupees", "inr");
         refund("rupees", "manual_review");
         OPERATORS.awaitRest(SHOP, CALLER, "rupees");
@@ -163,7 +163,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void stale_workflow_does_not_report_another_refunds_result() throws Exception {
+    void workflow_fails_if_its_operation_key_is_no_longer_in_database() throws Exception {
         STRIPE.rejectNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
         owner().sql(
@@ -182,7 +182,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void signed_get_request_succeeds_while_backup_locks_tables() throws SQLException {
+    void get_request_succeeds_while_database_backup_locks_tables() throws SQLException {
         takes("backup");
         try (var backup = Invariants.asOwner(STACK.applicationSchema()).getConnection();
                 var statement = backup.createStatement()) {

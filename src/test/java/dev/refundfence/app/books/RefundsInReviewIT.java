@@ -16,7 +16,7 @@ class RefundsInReviewIT {
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
 
     @Test
-    void refund_is_sent_after_conflicting_dashboard_refund_fails() throws InterruptedException {
+    void refund_exceeding_balance_is_sent_once_earlier_dashboard_refund_fails() throws InterruptedException {
         Purchase purchase = inReviewBesideDashboardRefund();
 
         purchase.fake().failAllRefunds(purchase.id());

@@ -31,7 +31,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void refund_requested_during_dispute_follows_dispute_outcome(String result, String state, long paid)
+    void refund_requested_during_dispute_is_sent_only_if_we_win(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         purchase.reportDispute("needs_response");
@@ -92,7 +92,7 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void operators_declined_refund_stays_in_inbox_until_handled() {
+    void failed_refund_requested_by_operator_stays_in_inbox_until_marked_handled() {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"expired_card\"");
         String key = purchase.key("return");
@@ -120,7 +120,7 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void rejects_refund_request_that_lists_itself_as_already_refunded() {
+    void rejects_request_whose_operation_key_is_also_among_its_earlier_refunds() {
         Purchase purchase = Purchase.at("adyen");
 
         Response answer = SHOP.post(
@@ -138,7 +138,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void imported_manual_payout_is_counted_once_and_allows_further_refunds(String provider)
+    void importing_same_manual_payout_twice_deducts_it_once(String provider)
             throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();

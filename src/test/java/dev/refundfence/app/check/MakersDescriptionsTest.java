@@ -162,7 +162,7 @@ class MakersDescriptionsTest {
     }
 
     @Test
-    void mollie_samples_are_parsed() throws IOException {
+    void mollie_sample_responses_and_webhooks_are_parsed() throws IOException {
         try (FakeProvider mollie = FakeProvider.start("mollie");
                 var samples = new RawServer(
                         sample(201, "refund", "re_1"),

@@ -71,7 +71,7 @@ class ProviderCheckTest {
         "mollie, SIGNS_WRONGLY, WEBHOOK",
         "adyen, SENDS_NO_WEBHOOKS, WEBHOOK"
     })
-    void each_contract_violation_is_reported_separately(String name, ContractViolation breach, String broken)
+    void misbehaving_provider_fails_exactly_the_expected_checks(String name, ContractViolation breach, String broken)
             throws Exception {
         assertThat(with(Verdict.BROKEN, check(name, breach)))
                 .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());

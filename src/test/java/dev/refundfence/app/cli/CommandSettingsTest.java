@@ -53,7 +53,7 @@ class CommandSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refunds.db.password=hidden", "--refunds.db.password", "--jsno"})
-    void rejects_argument_that_spring_would_ignore(String argument) {
+    void malformed_or_misspelled_argument_is_a_usage_error(String argument) {
         assertThat(refunds("verify", argument))
                 .contains("unknown argument: expected an option")
                 .doesNotContain("hidden")

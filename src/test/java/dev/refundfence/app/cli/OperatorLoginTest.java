@@ -17,7 +17,7 @@ class OperatorLoginTest {
     Path noStack;
 
     @Test
-    void reads_operator_and_url_from_environment() {
+    void reads_operator_credentials_and_server_url_from_environment() {
         OperatorLogin login = OperatorLogin.find(
                 Map.of("REFUNDS_URL", "https://desk", "REFUNDS_OPERATOR", "ann", "REFUNDS_OPERATOR_PASSWORD", "secret"),
                 noStack);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SubmitTest {
     @Test
-    void batch_summary_counts_only_owed_refunds_as_unpaid(@TempDir Path folder) throws IOException {
+    void batch_summary_counts_only_failed_and_rejected_rows_as_unpaid(@TempDir Path folder) throws IOException {
         Path result = Files.writeString(folder.resolve("result.csv"), """
                 operation_key,outcome,refund_state
                 paid,paid,succeeded
@@ -30,7 +30,7 @@ class SubmitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"repeats", "none,repeats_line", "REPEATS_LINE"})
-    void unknown_warning_name_is_a_usage_error(String kinds) {
+    void confirm_option_with_unknown_warning_is_a_usage_error(String kinds) {
         assertThat(Commands.refunds("submit", "--confirm=" + kinds, "refunds.csv"))
                 .contains(
                         "--confirm has an unknown warning; the valid warnings are may_be_paid, refunded_in_file, repeats_line")

@@ -17,7 +17,7 @@ class FakeRefundClientTest extends RefundClientSuite {
     private final FakeRefundClient fake = new FakeRefundClient();
 
     @Test
-    void lost_dispute_finishes_held_refund_as_paid_another_way() {
+    void refund_is_reported_as_paid_by_chargeback_when_dispute_is_lost() {
         fake.dispute(id);
         fake.request(new NewRefund(id, id, new Money(3_000, "EUR")));
 

@@ -174,7 +174,7 @@ class ArchitectureTest {
 
     // Reads the sources, because the compiler inlines constants, and ArchUnit then misses the dependency.
     @Test
-    void engine_features_import_only_lower_layers() throws IOException {
+    void engine_packages_do_not_import_from_higher_layers() throws IOException {
         Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
         try (Stream<Path> files = Files.walk(engine)) {
             assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
@@ -229,7 +229,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void spring_is_used_in_the_application_and_for_http_only() {
+    void only_app_and_http_packages_depend_on_spring() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(BASE + ".app..", BASE + ".http..")
@@ -251,7 +251,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void temporal_is_used_in_workflow_activity_and_application_only() {
+    void only_allowed_packages_depend_on_temporal() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
@@ -285,7 +285,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void application_packages_are_acyclic_and_only_cli_uses_commands() {
+    void app_packages_have_no_cycles_and_do_not_import_cli() {
         slices().matching(BASE + ".app.(**)").should().beFreeOfCycles().check(CODE);
         noClasses()
                 .that()

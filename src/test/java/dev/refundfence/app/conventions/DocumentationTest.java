@@ -83,7 +83,7 @@ class DocumentationTest {
     }
 
     @Test
-    void index_lists_every_page() throws IOException {
+    void documentation_index_links_to_every_page() throws IOException {
         Path index = DOCS.resolve("README.md");
         String links = Files.readString(index);
 
@@ -107,14 +107,14 @@ class DocumentationTest {
     @ParameterizedTest
     @CsvSource({"class Shop, Shop.java", "class Returns implements, Returns.java", "class ReturnsTest, ReturnsTest.java"
     })
-    void spring_guide_matches_tested_example_shop(String text, String file) throws IOException {
+    void code_in_spring_guide_matches_tested_example_application(String text, String file) throws IOException {
         assertThat(HOME.resolve("clients/spring-boot-starter-test/src/test/java/com/example/shop/" + file))
                 .content()
                 .isEqualToIgnoringWhitespace(Guide.block("spring-boot", text));
     }
 
     @Test
-    void readme_command_matches_guide() throws IOException {
+    void readme_and_workflow_guide_show_same_start_command() throws IOException {
         String commands = Guide.block("start-a-workflow", "temporal workflow start");
 
         assertThat(HOME.resolve("README.md"))

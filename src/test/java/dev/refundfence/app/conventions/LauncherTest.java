@@ -103,7 +103,7 @@ class LauncherTest {
     }
 
     @Test
-    void install_command_publishes_only_to_explicitly_given_repository(@TempDir Path home) throws Exception {
+    void install_command_deploys_to_maven_repository_only_if_one_is_given(@TempDir Path home) throws Exception {
         project(home, "echo maven $*");
 
         assertThat(in(home, "install -o")).contains(" -o install\n").endsWith("exit 0");
@@ -144,7 +144,7 @@ class LauncherTest {
     }
 
     @Test
-    void serve_command_migrates_database_then_runs_without_migration_password(@TempDir Path home) throws Exception {
+    void serve_command_gives_migration_password_only_to_migration_step(@TempDir Path home) throws Exception {
         project(home, "exit 0");
         for (String tool : List.of("java", "javac")) {
             script(
@@ -197,7 +197,7 @@ class LauncherTest {
     }
 
     @Test
-    void empty_threshold_variable_is_passed_to_application_for_validation(@TempDir Path home) throws Exception {
+    void empty_approval_threshold_variable_is_not_removed_from_environment(@TempDir Path home) throws Exception {
         project(home, "echo \"[${REFUNDS_APPROVAL_ABOVE_EUR-unset}]\"");
 
         assertThat(in(home, "mvn", Map.of("REFUNDS_APPROVAL_ABOVE_EUR", ""))).endsWith("[]\nexit 0");

@@ -78,7 +78,7 @@ class InstancesIT {
     }
 
     @Test
-    void verification_detects_each_broken_invariant() {
+    void consistency_checker_detects_deliberately_corrupted_records() {
         shop.capture("pay-planted", 1000, "TWD");
         shop.refunds().request(new NewRefund("planted", "pay-planted", new Money(1000, "TWD")));
         shop.awaitIdle();

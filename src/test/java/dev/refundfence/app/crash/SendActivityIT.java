@@ -152,7 +152,7 @@ class SendActivityIT {
 
     /** The new run repeats the claim with a new id, and finds the refund taken. */
     @Test
-    void resetting_temporal_activity_before_send_pays_refund_once() {
+    void workflow_reset_just_before_provider_call_pays_refund_once() {
         Refund refund = held.requestAndHold(Moment.BEFORE_REQUEST);
         var logs = new ProcessLogs(folder);
         long claims = logs.ended(refund.key(), "claim");
@@ -166,7 +166,7 @@ class SendActivityIT {
 
     /** A slow claim has its id from an earlier workflow task, so the new run gets the same fence, and repeats the send. */
     @Test
-    void activity_reset_does_not_resend_refund() {
+    void workflow_reset_that_repeats_send_activity_pays_refund_once() {
         Refund refund = held.requestWithSlowClaimAndHold(Moment.BEFORE_REQUEST);
         double before = repeatedSends();
 
@@ -182,7 +182,7 @@ class SendActivityIT {
     }
 
     @Test
-    void unpausing_activity_does_not_resend_refund() {
+    void unpausing_send_activity_in_temporal_does_not_pay_twice() {
         Refund refund = held.requestAndHold(Moment.RESPONSE_RECEIVED);
         double before = repeatedSends();
         pauseAndFailSend(refund);

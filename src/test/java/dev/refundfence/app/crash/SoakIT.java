@@ -93,7 +93,7 @@ class SoakIT {
     }
 
     @Test
-    void survives_process_kills_stalls_and_ledger_faults() {
+    void refunds_stay_correct_through_process_kills_freezes_and_provider_faults() {
         survives(LENGTH, () -> {});
 
         ProcessLogs logs = new ProcessLogs(folder);

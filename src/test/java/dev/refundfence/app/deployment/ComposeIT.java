@@ -116,7 +116,7 @@ class ComposeIT {
     }
 
     @Test
-    void running_test_payment_script_twice_refunds_once() throws Exception {
+    void running_sample_payment_script_twice_creates_one_refund() throws Exception {
         SHELL.run("deploy/test-payment twice 3000; deploy/test-payment twice 3000");
 
         awaitPaid("refund-twice");
@@ -124,7 +124,7 @@ class ComposeIT {
     }
 
     @Test
-    void test_payment_script_prints_rejection_reason() throws Exception {
+    void sample_payment_script_prints_why_refund_was_rejected() throws Exception {
         assertThat(SHELL.runRejected("deploy/test-payment too-much 10001"))
                 .contains("POST /v1/refunds", "exceeds_refundable");
     }

@@ -20,7 +20,7 @@ class DeploymentIT {
     /** The chart's webhook ingress passes on every path that begins with /webhooks, and some proxies do not normalize a path first. */
     @ParameterizedTest
     @ValueSource(strings = {"/webhooks/..", "/webhooks/..;", "/webhooks/%2e%2e", "/webhooks/ledger/..%2f.."})
-    void webhook_path_cannot_reach_desk(String prefix) {
+    void path_traversal_from_webhook_url_cannot_reach_desk(String prefix) {
         String url = stack.applicationUrl();
 
         assertThat(RawRequest.call(url, "GET /desk/login", "Accept: text/html")).startsWith("HTTP/1.1 200");

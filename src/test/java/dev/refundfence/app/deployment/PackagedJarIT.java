@@ -78,7 +78,7 @@ class PackagedJarIT {
     }
 
     @Test
-    void single_webhook_from_provider_plugin_marks_two_refunds_returned() {
+    void one_webhook_can_report_two_bounced_refunds_through_provider_plugin() {
         try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
             List<String> keys = List.of("paper-1", "paper-2");
             keys.forEach(key -> requestPaperRefund(shop, key));
@@ -109,7 +109,7 @@ class PackagedJarIT {
     }
 
     @Test
-    void application_does_not_have_the_migration_password() throws IOException {
+    void server_environment_does_not_contain_database_migration_password() throws IOException {
         Path environment =
                 Path.of("/proc/" + stack.application().process().orElseThrow().pid() + "/environ");
         assumeTrue(Files.exists(environment), "this system has no /proc");

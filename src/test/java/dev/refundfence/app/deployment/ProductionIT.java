@@ -141,7 +141,7 @@ class ProductionIT {
     }
 
     @Test
-    void caller_trace_propagates_to_all_steps_and_logs() throws IOException {
+    void trace_from_http_request_continues_through_workflow_and_provider_call() throws IOException {
         String trace = refundUntilThisInstanceSends();
 
         List<String> steps = List.of(
@@ -218,7 +218,7 @@ class ProductionIT {
     }
 
     @Test
-    void temporal_metrics_are_published_and_reflect_settings() {
+    void prometheus_reports_configured_number_of_temporal_worker_slots() {
         RestClient metrics = RestClient.create(instance.managementUrl() + "/actuator/prometheus");
         String slots =
                 "temporal_worker_task_slots_available.*task_queue=\"refunds\",worker_type=\"ActivityWorker\".* 37.0";
@@ -286,7 +286,7 @@ class ProductionIT {
     }
 
     @Test
-    void request_cannot_be_approved_after_author_loses_role() {
+    void refund_cannot_be_approved_after_requesting_operator_loses_role() {
         issuer.accounts.put("cat", new Account("cat@shop.example", BOTH));
         issuer.accounts.put("dan", new Account("dan@shop.example", BOTH));
         String approval = ask("cat", "orphaned");
@@ -303,7 +303,7 @@ class ProductionIT {
     }
 
     @Test
-    void login_callback_works_only_in_originating_browser() {
+    void single_sign_on_must_finish_in_browser_that_started_it() {
         DeskBrowser.assumeInstalled();
         issuer.accounts.put("mal", new Account("mal@shop.example", BOTH));
         try (DeskBrowser mal = DeskBrowser.withoutJavaScript(url)) {
@@ -318,7 +318,7 @@ class ProductionIT {
     }
 
     @Test
-    void rejects_foreign_outdated_or_anonymous_login_tokens() throws JOSEException {
+    void rejects_access_token_with_wrong_issuer_signature_or_claims() throws JOSEException {
         issuer.accounts.put("tom", new Account("tom@shop.example", BOTH));
         List<Consumer<JwtClaimsSet.Builder>> faults = List.of(
                 claims -> claims.audience(List.of(AuthorizationServer.CLIENT)),

@@ -63,7 +63,7 @@ class BundlesTest {
     private static final String EXPRESSION = "\\$\\{(?:[^{}]|\\{[^{}]*})*+}";
 
     @Test
-    void both_languages_have_the_same_keys_arguments_and_markup() {
+    void english_and_chinese_messages_have_same_keys_placeholders_and_html() {
         assertThat(CHINESE.keySet()).containsExactlyInAnyOrderElementsOf(ENGLISH.keySet());
         ENGLISH.forEach((key, english) -> {
             String chinese = CHINESE.get(key);
@@ -204,7 +204,7 @@ class BundlesTest {
     }
 
     @Test
-    void classes_contain_no_hardcoded_sentences() {
+    void java_code_contains_no_hardcoded_user_interface_text() {
         String code = CODE.replaceAll("(?s)/\\*.*?\\*/|LOG\\.\\w+\\(.*?;", "");
 
         assertThat(all("\"(\\p{Lu}\\p{Ll}+ [^\"\n]*)\"", code)).isEmpty();
@@ -220,7 +220,7 @@ class BundlesTest {
     }
 
     @Test
-    void every_desk_link_includes_context_path() {
+    void every_desk_link_includes_servlet_context_path() {
         assertThat(all("[\\s:](?:href|src|action|formaction|hx-get)=\"([^\"]*)", TEMPLATES))
                 .allMatch(link -> link.matches("(.* )?@\\{.*|#[a-z]+|\\$\\{(dashboard|workflow)}"));
         assertThat(ENGLISH.values()).noneMatch(message -> message.contains("href=\"/"));

@@ -161,7 +161,7 @@ class CallerAccessTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void operator_can_access_only_assigned_callers(String template) {
+    void operator_cannot_see_or_change_data_of_unassigned_shops(String template) {
         String request = new Scene().fill(template);
 
         Outcome outside = Outcome.of(outsider, request);
@@ -182,7 +182,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void operator_limited_to_some_callers_cannot_use_other_routes() {
+    void operator_restricted_to_some_shops_cannot_use_system_wide_endpoints() {
         var routes = desk.context.getBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
         Set<String> rejected = new TreeSet<>();
         routes.getHandlerMethods()
@@ -213,7 +213,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void forms_offer_only_permitted_callers_and_pages() {
+    void forms_hide_shops_and_pages_that_operator_cannot_access() {
         new Scene().fill("$payment");
 
         assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund/provider"))

@@ -125,12 +125,12 @@ class DeskCommonTasksIT {
                 .activate(ann.page.locator(".selection a").first())
                 .assertAccessible();
         assertThat(decide(ann, "Not a duplicate: both are owed", "Apply to selected"))
-                .contains("20 of 20 saved");
+                .contains("20 of 20 decisions saved");
         bob.open("/desk")
                 .follow("Approve in bulk for “Decision awaiting")
                 .activate(bob.page.locator(".selection a").first());
         assertThat(bob.assertAccessible().text()).contains("already received €89.90 back from this payment");
-        assertThat(bob.press("Approve selected").text()).contains("20 of 20 saved");
+        assertThat(bob.press("Approve selected").text()).contains("20 of 20 decisions saved");
 
         assertEffort("settle twenty equal reviews", 7, 2);
         keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
@@ -138,7 +138,7 @@ class DeskCommonTasksIT {
     }
 
     @Test
-    void operator_resolves_twenty_refunds_paid_with_different_amount() {
+    void operators_resolve_twenty_amount_mismatches_in_bulk() {
         List<String> keys =
                 IntStream.range(0, 20).mapToObj(i -> "return-" + (19100 + i)).toList();
         keys.forEach(key -> scene.wrongAmount(key, new Money(3_000 + 100 * keys.indexOf(key), "EUR"), "Too small"));
@@ -148,13 +148,13 @@ class DeskCommonTasksIT {
                 .activate(ann.page.locator(".selection a").first());
         assertThat(ann.assertAccessible().text())
                 .contains("Amount to record as refunded: €30.01", "Amount to record as refunded: €49.01", "€0.01 more");
-        assertThat(decide(ann, "Mark as refunded", "Apply to selected")).contains("20 of 20 saved");
+        assertThat(decide(ann, "Mark as refunded", "Apply to selected")).contains("20 of 20 decisions saved");
         scene.shop.awaitState(keys.getFirst(), "manual_review");
         bob.open("/desk")
                 .follow("Approve in bulk for “Decision awaiting")
                 .activate(bob.page.locator(".selection a").first());
         assertThat(bob.assertAccessible().text()).contains("Amount to record as refunded: €30.01");
-        assertThat(bob.press("Approve selected").assertAccessible().text()).contains("20 of 20 saved");
+        assertThat(bob.press("Approve selected").assertAccessible().text()).contains("20 of 20 decisions saved");
 
         assertEffort("book twenty wrong amounts", 7, 2);
         for (String key : keys) {

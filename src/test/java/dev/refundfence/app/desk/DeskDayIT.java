@@ -62,7 +62,7 @@ class DeskDayIT {
 
     @Test
     @Order(1)
-    void open_page_shows_change_notice_without_reloading() {
+    void inbox_page_announces_new_entries_without_reloading() {
         ann.page.clock().install();
         assertThat(ann.open("/desk").assertAccessible().text()).contains("Nothing needs your attention");
         scene.wrongAmount("return-20418", new Money(24900, "EUR"), "Arrived damaged");
@@ -75,7 +75,7 @@ class DeskDayIT {
 
     @Test
     @Order(2)
-    void bank_reference_is_copyable_and_times_are_local() {
+    void refund_page_shows_copyable_bank_reference_and_local_times() {
         scene.refunded("return-20377", AMOUNT, "Wrong size, returned in store");
         ann.page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
         ann.open(scene.page("refund", "return-20377")).assertAccessible().picture("refund");
@@ -128,12 +128,12 @@ class DeskDayIT {
                         .assertAccessible()
                         .text())
                 .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Check the refund")
-                .doesNotContainIgnoringCase("not confirmed", "Unconfirmed, but counted");
+                .doesNotContainIgnoringCase("not confirmed", "Unconfirmed, subtracted from balance");
     }
 
     @Test
     @Order(3)
-    void bulk_resend_pays_forty_refunds_once_each() {
+    void resending_forty_declined_refunds_in_bulk_pays_each_once() {
         List<String> keys = IntStream.range(0, 40)
                 .mapToObj(i -> "return-" + (20500 + i * 7))
                 .toList();
@@ -160,14 +160,14 @@ class DeskDayIT {
         ann.show(1280, ColorScheme.LIGHT);
         assertThat(ann.page.locator("tbody tr:has(td.num)").first().innerText()).contains("€249.00");
         ann.follow("Review in bulk for “Fix a problem, then resend").assertAccessible();
-        assertThat(decide(ann, "Send the refund again", "Apply to selected")).contains("40 of 40 saved");
+        assertThat(decide(ann, "Send the refund again", "Apply to selected")).contains("40 of 40 decisions saved");
         ann.assertAccessible();
         assertThat(bob.open("/desk")
                         .follow("Approve in bulk for “Decision awaiting")
                         .press("Approve selected")
                         .text())
-                .contains("40 of 40 saved");
-        assertThat(bob.page.reload().text()).as("the approvals are replayed").contains("40 of 40 saved");
+                .contains("40 of 40 decisions saved");
+        assertThat(bob.page.reload().text()).as("the approvals are replayed").contains("40 of 40 decisions saved");
 
         keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
         assertThat(keys).allSatisfy(key -> assertThat(scene.moved(key)).hasSize(1));
@@ -188,7 +188,7 @@ class DeskDayIT {
 
     @Test
     @Order(4)
-    void operator_clears_inbox_of_returned_refunds_and_unmatched_webhooks() {
+    void operators_can_empty_inbox_by_handling_every_entry() {
         scene.stripe.capture("pi_stranger", 500, "eur");
         scene.stripe.refundInDashboard("pi_stranger", 500);
         scene.tell("stranger", "");
@@ -213,27 +213,27 @@ class DeskDayIT {
                         .type("Reason", "another caller's")
                         .press("Dismiss")
                         .text())
-                .contains("1 handled.");
+                .contains("1 selected item was handled.");
         assertThat(bob.follow("not delivered")
                         .type("Reason", "it works again")
                         .press("Resend updates")
                         .text())
-                .contains("1 handled.");
+                .contains("1 selected item was handled.");
         assertThat(bob.follow("return-20102")
                         .follow("Mark as handled")
                         .type("Reason", "wrote to her")
                         .press("Mark as handled")
                         .text())
-                .contains("1 handled.");
+                .contains("1 selected item was handled.");
         ann.open("/desk")
                 .follow("Order pay-return-20500")
                 .assertAccessible()
                 .type("Reason for rejecting", "it was never made")
                 .press("Reject")
-                .choose("Dismiss money that the customer did not receive");
-        ann.page.getByLabel("Entry to dismiss").selectOption(new SelectOption().setIndex(1));
-        decide(ann.assertAccessible(), "Dismiss money that the customer did not receive", "Save");
-        bob.open("/desk").follow("Order pay-return-20500").press("Approve: dismiss the entry of €1.00");
+                .choose("Dismiss a refund, chargeback or payout that the customer did not receive");
+        ann.page.getByLabel("Refund, chargeback or payout to dismiss").selectOption(new SelectOption().setIndex(1));
+        decide(ann.assertAccessible(), "Dismiss a refund, chargeback or payout that the customer did not receive", "Save");
+        bob.open("/desk").follow("Order pay-return-20500").press("Approve: dismiss a refund, chargeback or payout of €1.00");
         ann.open(scene.page("refund", "return-20431"))
                 .type("Reason for rejecting", "Stripe names another refund")
                 .press("Reject");
@@ -263,7 +263,7 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void login_works_on_second_instance_with_that_instances_roles() {
+    void existing_session_loses_permissions_when_operators_role_is_reduced() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_0_ROLES_0", "viewer", "REFUNDS_OPERATORS_0_ROLES_1", "viewer"));
         restarted.start();

@@ -50,7 +50,7 @@ class DeskIT {
     }
 
     @Test
-    void rejects_decision_contradicting_provider_and_escapes_external_text() {
+    void decision_form_validates_amount_escapes_html_and_needs_second_operator() {
         scene.wrongAmount("desk-paid", AMOUNT, SCRIPT);
         pageWith(ann, "desk-paid").assertAccessible().follow("desk-paid");
         assertThat(ann.text())
@@ -78,7 +78,7 @@ class DeskIT {
         assertThat(bob.follow("desk-paid").text())
                 .contains(
                         "Mark €15.00 as refunded",
-                        "Stripe reported €15.01",
+                        "Reported by Stripe €15.01",
                         "This decision conflicts with the provider’s latest report");
         assertThat(bob.open("/desk/many?cause=proposed").text()).contains("Open this decision to approve it");
         assertThat(bob.page.getByLabel("desk-paid").count()).isZero();
@@ -95,7 +95,7 @@ class DeskIT {
     }
 
     @Test
-    void second_operator_sees_concurrent_change_to_refund() {
+    void decision_is_not_saved_if_another_operator_decided_first() {
         scene.lowBalance("desk-both", AMOUNT);
         ann.open(scene.page("refund", "desk-both"));
         assertThat(ann.text()).contains("Sends €15.00 to the customer", "Adds €15.00 back to the refundable balance");
@@ -105,7 +105,7 @@ class DeskIT {
                 .contains(
                         "Nothing was saved. The refund or payment changed",
                         "What changed",
-                        "Your decision will replace the one that second-operator proposed");
+                        "second-operator has already proposed");
         assertThat(ann.page.locator(".callout .timeline").innerText())
                 .contains("second-operator proposed “Mark as failed")
                 .doesNotContain("We sent");
@@ -124,7 +124,7 @@ class DeskIT {
                         .text())
                 .contains(
                         "Possibly refunded already",
-                        "for desk-anew €8.00",
+                        "for the refund desk-anew €8.00",
                         "Unavailable options Refund by manual payout");
         decide(ann, "Not a duplicate: both are owed", SAVE);
         bob.open(scene.page("refund", "desk-both")).press("Approve: confirm that €15.00 is still owed");
@@ -138,7 +138,7 @@ class DeskIT {
     }
 
     @Test
-    void approval_from_stale_tab_has_no_effect() {
+    void approving_decision_that_was_replaced_meanwhile_has_no_effect() {
         scene.lowBalance("desk-stale", AMOUNT);
         decide(bob.open(scene.page("refund", "desk-stale")), "Mark as failed", SAVE);
         ann.open(scene.page("refund", "desk-stale"));
@@ -176,22 +176,22 @@ class DeskIT {
         decide(ann.open(scene.page("refund", "desk-many-2")), "Mark as failed", SAVE);
 
         assertThat(decide(bob, "Send the refund again", "Apply to selected"))
-                .contains("1 of 2 saved", "desk-many-2 Not saved The refund or payment changed");
+                .contains("1 of 2 decisions saved", "desk-many-2 Not saved The refund or payment changed");
 
         ann.open("/desk/many?cause=proposed&all=false").assertAccessible();
         assertThat(ann.page.getByLabel("desk-many-2").count())
                 .as("her own proposal")
                 .isZero();
-        assertThat(ann.toggle("desk-many-1").press("Approve selected").text()).contains("1 of 1 saved");
+        assertThat(ann.toggle("desk-many-1").press("Approve selected").text()).contains("1 of 1 decisions saved");
         scene.shop.awaitState("desk-many-1", "succeeded");
         assertThat(ann.press("Refresh").assertAccessible().text()).contains("Refunded 1", "desk-many-1 Refunded");
-        assertThat(bob.page.reload().text()).as("a second click").contains("1 of 2 saved");
+        assertThat(bob.page.reload().text()).as("a second click").contains("1 of 2 decisions saved");
         assertThat(scene.moved("desk-many-1")).containsExactly(1500L);
         assertThat(scene.moved("desk-many-2")).isEmpty();
     }
 
     @Test
-    void bulk_approval_excludes_resend_of_possible_duplicate() {
+    void bulk_approval_form_does_not_preselect_possible_duplicate_refund() {
         scene.refunded("desk-first", AMOUNT, "damaged");
         scene.stripe.rejectNext(DeskScene.atStripe("desk-first"), "\"code\":\"balance_insufficient\"");
         scene.shop.refunds().request(new NewRefund("desk-second", "pay-desk-first", new Money(1500, "EUR")));
@@ -199,13 +199,13 @@ class DeskIT {
 
         assertThat(decide(
                         bob.open(scene.page("refund", "desk-second")), "Send the refund again", "and request approval"))
-                .contains("Check first", "already received €15.00 back from this payment", "for desk-first");
+                .contains("Check first", "already received €15.00 back from this payment", "for the refund desk-first");
         assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: the payment has other refunds");
         assertThat(ann.page.getByLabel("desk-second").isChecked()).isFalse();
     }
 
     @Test
-    void remainder_can_be_refunded_after_marking_refund_as_already_paid() {
+    void operator_can_refund_difference_when_dashboard_refund_paid_only_part() {
         scene.shop.allowSendsTo("stripe", false);
         try {
             scene.ask("jacket", new Money(3490, "EUR"), "Too small");
@@ -221,7 +221,7 @@ class DeskIT {
                         .choose("Already refunded another way")
                         .assertAccessible()
                         .text())
-                .contains("already received €30.00 back from this payment", "€4.90 less than this refund");
+                .contains("already received €30.00 back from this payment", "do not cover €4.90 of this refund");
         decide(ann, "Already refunded another way", SAVE);
         bob.open(page).press("Approve: mark €34.90 as refunded another way");
 
@@ -242,7 +242,7 @@ class DeskIT {
     }
 
     @Test
-    void failed_dashboard_refund_that_replaced_ours_appears_in_inbox() {
+    void refund_closed_as_duplicate_returns_to_inbox_if_dashboard_refund_fails() {
         scene.refundedByHand("return-40212", AMOUNT);
         assertThat(ann.open(scene.page("refund", "return-40212"))
                         .assertAccessible()
@@ -267,7 +267,7 @@ class DeskIT {
                         .follow("Resolve this")
                         .assertAccessible()
                         .text())
-                .contains("Recorded as refunded, but now unconfirmed: €15.00", "Not counted");
+                .contains("Recorded as refunded, but now unconfirmed: €15.00", "Not subtracted from balance");
     }
 
     @Test
@@ -320,7 +320,7 @@ class DeskIT {
     }
 
     @Test
-    void expired_session_discards_form_and_returns_after_login() {
+    void form_submitted_after_session_expiry_is_not_saved() {
         scene.wrongAmount("desk-ended", AMOUNT, "late");
         bob.open(scene.page("refund", "desk-ended"));
         scene.sql()

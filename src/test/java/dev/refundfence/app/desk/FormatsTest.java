@@ -27,7 +27,7 @@ class FormatsTest {
     private static final CurrentUser USER = new CurrentUser("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
-    void page_and_download_describe_settlement_discrepancy_identically() {
+    void web_page_and_download_use_same_wording_for_settlement_discrepancies() {
         for (DifferenceKind kind : DifferenceKind.values()) {
             assertThat(message("difference." + kind.word())).isEqualTo(kind.title());
             assertThat(message("explanation." + kind.word()))
@@ -52,7 +52,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1500", "1,500", "1,500.00", "NT$1,500", "１，５００"})
-    void taiwan_dollar_input_matches_display_format(String amount) {
+    void taiwan_dollar_amount_can_be_typed_with_commas_or_symbol(String amount) {
         assertThat(paid(amount, "TWD").movedMinor()).isEqualTo(150_000);
     }
 
@@ -64,7 +64,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @CsvSource({"15, '', 1500", "15.5, '', 1550", "15, JPY, 15", "0.001, KWD, 1"})
-    void entered_amount_is_in_major_units(String amount, String currency, long minor) {
+    void typed_amount_is_converted_from_major_to_minor_units(String amount, String currency, long minor) {
         assertThat(paid(amount, currency).movedMinor()).isEqualTo(minor);
     }
 
@@ -89,7 +89,7 @@ class FormatsTest {
     }
 
     @Test
-    void sum_of_reported_amounts_does_not_overflow() {
+    void displayed_total_of_huge_amounts_does_not_overflow() {
         assertThat(USER.sums(List.of(new Money(Long.MAX_VALUE, "JPY"), new Money(5, "JPY"))))
                 .isEqualTo("JP¥9,223,372,036,854,775,812");
     }

@@ -57,7 +57,7 @@ class LanguageTest {
     }
 
     @Test
-    void chinese_error_marks_untranslated_detail_as_english() {
+    void english_error_detail_on_chinese_page_has_lang_attribute() {
         DeskClient ann = new DeskClient(desk.address, "ann", "zh-TW");
         DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 
@@ -71,7 +71,7 @@ class LanguageTest {
     }
 
     @Test
-    void servlet_filter_pages_use_readers_language() {
+    void access_denied_page_is_shown_in_users_language() {
         DeskClient vera = new DeskClient(desk.address, "vera", "zh-TW");
 
         assertThat(vera.open("/desk/zone").send("/desk/decide").text()).contains("您的角色沒有這項權限");

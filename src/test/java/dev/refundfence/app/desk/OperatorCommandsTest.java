@@ -120,7 +120,7 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void bulk_form_rejects_decision_that_needs_details_for_each_refund() {
+    void manual_payout_cannot_be_recorded_through_bulk_form() {
         assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get())
                 .isEqualTo("bulk_not_supported");
     }

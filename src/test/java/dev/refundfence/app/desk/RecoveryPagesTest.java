@@ -88,7 +88,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void operator_must_declare_data_loss_when_database_commit_is_missing() {
+    void data_lost_is_only_option_when_database_is_missing_commits() {
         setState("cause = 'commit_missing'");
 
         assertThat(desk.as("ann").open(PAGE).select("input[name=outcome]").eachAttr("value"))
@@ -96,7 +96,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void operator_limited_to_some_callers_sees_no_recovery_details() {
+    void operator_restricted_to_some_shops_sees_no_recovery_details() {
         setState("cause = 'result_missing', detail = 'refund shop/RMA-5 ended as succeeded'");
         Visitor limited = new Visitor(desk).logIn("limited");
         byte[] login = ("limited:" + DeskFixture.SECRET).getBytes(UTF_8);
@@ -157,7 +157,7 @@ class RecoveryPagesTest {
 
         assertThat(ended.text()).contains("Data loss checklist");
         Page review = desk.as("ann").open(desk.page("refund", refund));
-        assertThat(review.text()).contains("Ask the shop whether it cancelled this refund");
+        assertThat(review.text()).contains("First ask the shop whether it cancelled this refund");
         assertThat(review.offered()).startsWith("send_again");
 
         Page list = desk.as("ann").open("/desk/many?cause=data_loss");

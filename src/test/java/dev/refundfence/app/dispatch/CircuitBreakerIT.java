@@ -29,7 +29,7 @@ class CircuitBreakerIT {
     private Transactions transactions;
 
     @Test
-    void five_unanswered_calls_pause_sends_until_probe_succeeds() {
+    void five_failed_provider_calls_pause_refunds_until_trial_call_succeeds() {
         List<Purchase> unanswered = purchases(UnansweredSends.PAYMENTS_IN_A_ROW);
         List<Purchase> later = purchases(3);
         for (Purchase purchase : unanswered) {

@@ -14,7 +14,7 @@ class IdlePollingTest {
     private final IdlePolling polling = new IdlePolling(INTERVAL, commits::get, nanos::get);
 
     @Test
-    void idle_dispatcher_polls_once_after_database_commit() {
+    void each_database_commit_triggers_one_poll_for_work() {
         assertThat(polling.tryToPoll()).as("the first poll").isTrue();
         assertThat(polling.tryToPoll()).isFalse();
 

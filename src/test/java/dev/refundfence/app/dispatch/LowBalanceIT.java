@@ -39,7 +39,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void adyen_refunds_wait_after_insufficient_funds_until_operator_releases_them() throws InterruptedException {
+    void refunds_declined_for_low_adyen_balance_are_resent_after_operator_confirms_top_up() throws InterruptedException {
         List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
                 .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();
@@ -101,7 +101,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void operator_retry_resends_declined_stripe_refunds_but_not_queued_ones() {
+    void confirming_stripe_top_up_resends_declined_refunds_but_not_pending_ones() {
         DeclineFixture rejected = unfunded("stripe", "rejected", 1_000);
         DeclineFixture failed = acceptedByStripe("failed");
         DeclineFixture queued = acceptedByStripe("pending");

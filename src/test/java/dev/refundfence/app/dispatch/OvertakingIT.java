@@ -38,7 +38,7 @@ class OvertakingIT {
     private final Shop small = Shop.at(STACK, SMALL);
 
     @Test
-    void single_refunds_overtake_bulk_backlog() {
+    void individual_refunds_are_sent_ahead_of_queued_bulk_refunds() {
         mass.capture("backlog", BACKLOG, "TWD");
         mass.capture("own-single", 1, "TWD");
         small.capture("other-single", 1, "TWD");

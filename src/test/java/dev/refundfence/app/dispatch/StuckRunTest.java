@@ -84,7 +84,7 @@ class StuckRunTest {
     }
 
     @Test
-    void cancel_request_is_applied_before_stuck_workflow_is_replaced() throws InterruptedException {
+    void refund_is_cancelled_even_if_its_workflow_is_stuck() throws InterruptedException {
         startAndKeepTaskOpen();
         newestRun().cancel();
         scene.change(job, ADMISSION_RAN_OUT);
@@ -118,7 +118,7 @@ class StuckRunTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void slow_workflow_is_not_replaced_if_it_just_claimed_refund(boolean isAdmittedAgain) throws InterruptedException {
+    void slow_workflow_is_not_replaced_if_it_just_made_progress(boolean isAdmittedAgain) throws InterruptedException {
         scene.claimed(job);
         String slow = startAndKeepTaskOpen();
         scene.change(job, LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
@@ -157,7 +157,7 @@ class StuckRunTest {
 
     /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
     @Test
-    void workflow_whose_id_differs_only_in_letter_case_is_terminated() throws InterruptedException {
+    void other_workflow_whose_id_collides_by_letter_case_is_terminated() throws InterruptedException {
         scene.claimed(job);
         String twin = WorkflowIds.forRefund(key).toUpperCase(Locale.ROOT);
         start(twin, TaskQueues.REFUNDS);

@@ -58,7 +58,7 @@ class WaitingRunsTest {
     }
 
     @Test
-    void waiting_workflows_are_woken_when_refund_is_no_longer_held() {
+    void waiting_workflow_is_signalled_when_its_refund_is_unblocked() {
         jobs.forEach(job -> scene.change(job, "updated_at = updated_at + INTERVAL 1 DAY, next_run_at = '2020-01-01'"));
         jobs.forEach(this::startRunThatShowsAHold);
         awaitListed("Running");

@@ -79,7 +79,7 @@ class LostResponseIT {
     /** The ledger's webhook is only a hint, so the dispatcher has it checked by a lookup, which can overtake the workflow's own. */
     @Test
     @Tag("slow")
-    void workflow_skips_lookup_if_webhook_already_triggered_one() throws Exception {
+    void provider_is_not_queried_again_if_webhook_already_triggered_lookup() throws Exception {
         shop.capture("pay-overtaken", 1500, "TWD");
         shop.ledger().inject("overtaken-1", "webhook_held", "cut_response times=1");
 
@@ -111,7 +111,7 @@ class LostResponseIT {
     }
 
     @Test
-    void http_request_starts_workflow_eagerly() {
+    void refund_requested_over_http_uses_temporal_eager_workflow_start() {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-lean", 100, "TWD");
         shop.ledger().inject("lean-1", "webhook_never");
@@ -152,7 +152,7 @@ class LostResponseIT {
     }
 
     @Test
-    void provider_webhook_is_stored_as_observation() throws Exception {
+    void provider_webhook_is_recorded_and_refund_is_paid_once() throws Exception {
         shop.capture("pay-told", 700, "TWD");
         shop.ledger().inject("told-1", "cut_response times=1");
 

@@ -42,7 +42,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void refund_missing_from_lookup_is_not_resent_if_payment_shows_refund() {
+    void refund_not_found_is_not_resent_if_providers_refunded_total_increased() {
         String key = "hidden";
         asked(key, "webhook_never", "answer_500 times=1", "hide");
         shop.await("the stop", key, () -> shop.rejectedCalls(key).contains("send refunds_unexplained"));
@@ -55,7 +55,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void webhook_prevents_resend_while_lookups_find_nothing() {
+    void refund_confirmed_by_webhook_is_not_resent_when_lookup_misses_it() {
         asked("told", "webhook_first", "cut_response times=1", "hide");
         shop.awaitAttempt("told", "reconcile not_found");
 
@@ -68,7 +68,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void refund_known_only_from_webhook_needs_review() {
+    void refund_needs_review_if_webhook_reports_success_but_lookups_find_nothing() {
         asked("never-shown", "webhook_first", "cut_response times=1", "hide", "forget_key");
         shop.awaitAttempt("never-shown", "reconcile not_found");
 
@@ -89,7 +89,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void response_with_different_amount_needs_review() {
+    void refund_needs_review_if_provider_response_shows_different_amount() {
         asked("amount", "webhook_never", "wrong_amount by_minor=-500", "wrong_amount on=lookup by_minor=-500");
 
         isReviewed("amount", "amount_mismatch", "REFUND 1 x 1500");
@@ -98,7 +98,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void lookup_with_different_amount_needs_review() {
+    void refund_needs_review_if_provider_lookup_shows_different_amount() {
         asked("found-amount", "webhook_never", "cut_response times=1", "wrong_amount on=lookup by_minor=1");
         shop.awaitAttempt("found-amount", "reconcile mismatch");
 
@@ -112,7 +112,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void lookup_prevents_resend_after_provider_forgets_key() {
+    void refund_found_at_provider_is_not_resent_after_idempotency_key_expires() {
         asked("forgotten", "webhook_never", "cut_response times=1", "forget_key");
 
         succeeds("forgotten");
@@ -133,7 +133,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void pending_refund_fails_cleanly_after_lost_response() {
+    void refund_with_lost_response_ends_failed_when_provider_later_fails_it() {
         asked("pends-cut", "webhook_never", "cut_response times=1", "pend");
         shop.awaitAttempt("pends-cut", "reconcile pending");
 
@@ -144,7 +144,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void early_duplicate_webhook_is_stored_once() {
+    void webhook_delivered_twice_before_provider_responds_is_stored_once() {
         asked("twice", "webhook_twice", "webhook_first", "cut_response times=1");
 
         succeeds("twice");

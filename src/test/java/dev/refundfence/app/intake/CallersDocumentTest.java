@@ -119,7 +119,7 @@ class CallersDocumentTest {
     }
 
     @Test
-    void documents_query_parameters_of_refund_list() {
+    void openapi_file_documents_filters_for_listing_refunds() {
         assertThat(document.at("/paths/~1v1~1refunds/get/parameters").findValuesAsString("name"))
                 .contains("state", "payment_id", "provider", "limit", "cursor");
     }

@@ -133,7 +133,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void only_owning_caller_can_refund_by_provider_payment_id() {
+    void using_stripes_payment_id_shows_correct_id_only_to_payments_owner() {
         Purchase order = Purchase.unregisteredAt("stripe");
         register("order-own-id", "stripe", order.id(), "EUR");
         var other = new IntakeClient(STACK.applicationUrl(), "cases", SharedStack.SECRET + "cases");

@@ -50,7 +50,7 @@ class IntakeRaceTest {
     }
 
     @Test
-    void equal_refunds_with_different_keys_are_all_accepted() {
+    void concurrent_refunds_of_same_amount_with_different_keys_are_all_accepted() {
         IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::equalParts);
     }
 
@@ -103,7 +103,7 @@ class IntakeRaceTest {
     @Test
     @Tag("long")
     @Tag("files")
-    void concurrent_requests_stay_consistent_over_many_rounds() {
+    void concurrent_refunds_and_cancels_keep_balance_correct_over_many_rounds() {
         for (int round = ROUNDS; round < Integer.getInteger("intake.rounds", 100); round++) {
             twoThatDoNotFit(round);
             equalParts(round);

@@ -96,7 +96,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void repeating_request_cannot_change_refunds_bulk_flag(boolean bulk) {
+    void repeated_request_with_different_bulk_flag_keeps_original_value(boolean bulk) {
         shop.pay(pay, 100);
         String body = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"bulk\":%s}";
 
@@ -140,7 +140,7 @@ class IntakeTest {
                 "'amount_minor':60,'currency':'dollars','reason':'Miller'",
                 "'amount_minor':60,'currency':'TWD','metadata':{'Miller':1}"
             })
-    void malformed_request_is_recorded_without_its_content(String fields) {
+    void malformed_request_is_stored_without_its_free_text(String fields) {
         String body = ("{'payment_id':'" + pay + "'," + fields + "}").replace('\'', '"');
 
         assertThat(shop.post("/v1/refunds", name, body).brief()).isEqualTo("400 body_invalid");
@@ -207,7 +207,7 @@ class IntakeTest {
     }
 
     @Test
-    void payment_stays_registered_after_provider_is_removed() {
+    void registering_payment_again_succeeds_after_its_provider_is_removed_from_configuration() {
         shop.pay(pay, 100);
         fixture.sql
                 .sql("UPDATE payments SET provider = 'former' WHERE payment_id = ?")
@@ -277,7 +277,7 @@ class IntakeTest {
     }
 
     @Test
-    void next_page_continues_after_previous_page() {
+    void refund_list_is_paginated_by_cursor() {
         shop.pay(pay, 100);
         List.of("a", "b", "c").forEach(end -> shop.refund(name + end, pay, 10));
 
@@ -326,7 +326,7 @@ class IntakeTest {
     }
 
     @Test
-    void only_owner_finds_refund_by_provider_refund_id() {
+    void search_by_provider_refund_id_finds_only_callers_own_refunds() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 1);
         shop.refund(name + "b", pay, 1);
@@ -384,7 +384,7 @@ class IntakeTest {
     }
 
     @Test
-    void claimed_or_sent_refund_cannot_be_cancelled() {
+    void refund_cannot_be_cancelled_once_worker_is_processing_it() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
         Transactions transactions = fixture.bean("transactions", Transactions.class);
@@ -434,14 +434,14 @@ class IntakeTest {
     }
 
     @Test
-    void payment_lookup_requires_exact_id() {
+    void payment_id_with_trailing_space_is_not_found() {
         shop.pay(pay, 100);
 
         assertThat(shop.get("/v1/payments/" + pay + "%20").brief()).isEqualTo("404 not_found");
     }
 
     @Test
-    void database_outage_on_retry_returns_503_with_unknown_outcome() {
+    void retry_during_database_outage_gets_503_and_advice_to_retry() {
         shop.pay(pay, 100);
 
         Response first = fixture.losingDatabase(() -> shop.refund(name, pay, 60));
@@ -453,7 +453,7 @@ class IntakeTest {
     }
 
     @Test
-    void replayed_get_request_is_rejected_without_storing_nonce() {
+    void replayed_get_request_is_rejected_without_database_write() {
         HttpRequest.Builder request = shop.signed("GET", "/v1/refunds/" + name, null, "");
 
         assertThat(IntakeClient.send(request).brief()).isEqualTo("404 not_found");
@@ -468,7 +468,7 @@ class IntakeTest {
         "/v1/refunds, {, body_invalid",
         "/v1/refunds?a=1, {}, parameter_invalid"
     })
-    void invalid_refund_request_consumes_its_nonce(String path, String body, String code) {
+    void invalid_signed_request_is_rejected_as_replay_when_sent_again(String path, String body, String code) {
         HttpRequest.Builder request =
                 shop.signed("POST", path, name, body).setHeader("Content-Type", "application/json");
 
@@ -502,7 +502,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a%2Fb", "a%5Cb", "%00", "%FF", "a?state[0]=ready", "a?state%00=ready"})
-    void url_rejected_by_server_gets_standard_error_body(String path) {
+    void malformed_url_gets_400_with_problem_json_body(String path) {
         Response response = shop.get("/v1/refunds/" + path);
 
         assertThat(response.brief()).isEqualTo("400 request_invalid");

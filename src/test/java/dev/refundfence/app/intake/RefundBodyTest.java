@@ -20,14 +20,14 @@ class RefundBodyTest {
     }
 
     @Test
-    void null_expected_balance_does_not_disable_stale_balance_check() {
+    void rejects_null_as_expected_refundable_balance() {
         assertThatThrownBy(() -> read("seen_refundable_minor", "null"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("seen_refundable_minor must not be null: provide a whole number");
     }
 
     @Test
-    void callers_expected_balance_may_be_zero_or_omitted() {
+    void expected_refundable_balance_may_be_zero_or_omitted() {
         assertThat(read("seen_refundable_minor", "0").seenRefundableMinor()).isZero();
         assertThat(read("reason", "null").seenRefundableMinor()).isNull();
     }

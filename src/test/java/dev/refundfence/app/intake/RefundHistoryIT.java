@@ -151,7 +151,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void small_earlier_refund_does_not_send_new_refund_to_review(boolean isDeclared, long minor)
+    void small_refund_from_months_ago_does_not_make_new_refund_need_review(boolean isDeclared, long minor)
             throws InterruptedException {
         Order ticket = Order.captured("stripe", 12_000);
         ticket.refundedDaysAgo(200, 1_500);
@@ -163,7 +163,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void refund_request_can_register_payment_with_its_earlier_refunds() {
+    void refund_listed_as_already_paid_in_same_request_is_not_sent() {
         Order order = Order.captured("adyen", 10_000);
         String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
 
@@ -173,7 +173,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void late_refund_by_previous_system_stops_our_duplicate_refund(String provider) throws InterruptedException {
+    void refund_needs_review_if_previous_system_just_refunded_same_amount(String provider) throws InterruptedException {
         Order order = Order.captured(provider, 10_000);
         order.register(10_000);
         String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
@@ -273,7 +273,7 @@ class RefundHistoryIT {
     // Bad histories
 
     @Test
-    void rejects_refund_history_above_captured_amount() {
+    void rejects_imported_refunds_totaling_more_than_captured_amount() {
         Order order = Order.captured("adyen", 10_000);
 
         Response response =
@@ -283,7 +283,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void rejects_refund_history_that_contradicts_provider() {
+    void rejects_imported_refunds_that_differ_from_providers_records() {
         Order order = Order.captured("stripe", 10_000);
         String refundId = order.refundedDaysAgo(9, 3_000);
         String truth = earlier(3_000, refundId, order.key("a"));
@@ -297,7 +297,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void rejects_history_containing_another_payments_refund(String provider) {
+    void rejects_imported_refund_that_belongs_to_another_payment(String provider) {
         Order other = Order.captured(provider, 10_000);
         String othersRefund = other.refundedDaysAgo(9, 3_000);
         other.register(10_000, earlier(3_000, othersRefund, other.key("a")));
@@ -313,7 +313,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void removing_imported_refunds_does_not_increase_refundable_balance() {
+    void registering_payment_again_without_its_earlier_refunds_keeps_them_deducted() {
         Order order = Order.captured("adyen", 10_000);
         order.register(10_000, "{\"amount_minor\":3000}", "{\"amount_minor\":2000}");
 

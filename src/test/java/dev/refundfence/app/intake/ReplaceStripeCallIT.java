@@ -103,7 +103,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void migrated_shop_refunds_once_and_its_records_match_stripe() throws IOException {
+    void shop_using_refund_fence_pays_once_despite_repeated_clicks_and_faults() throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();
 
@@ -234,7 +234,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void direct_stripe_calls_refund_twice_on_repeated_clicks() throws IOException {
+    void shop_calling_stripe_directly_pays_twice_on_repeated_clicks() throws IOException {
         open(SmallShop.blocks("def fence", "def save", "amount=cents)", "idempotency_key=")
                 + webhookThatSkipsNothing());
 
@@ -250,7 +250,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void unfiltered_webhook_handler_records_refund_twice() throws IOException {
+    void shop_records_refund_twice_if_its_webhook_handler_does_not_skip_ours() throws IOException {
         open(codeAfter() + webhookThatSkipsNothing());
         String payment = payment("our response is lost");
         // Here Stripe's webhook comes last.

@@ -75,7 +75,7 @@ class ShopMigrationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void shop_migrates_rolls_back_and_migrates_again(String provider) throws Exception {
+    void shop_can_adopt_leave_and_readopt_service_without_duplicate_refunds(String provider) throws Exception {
         try (var shop = new MovingShop(provider, 60, RECORDS, folder)) {
             shop.connectWebhooksAndLoad();
             shop.switchOver();
@@ -93,7 +93,7 @@ class ShopMigrationIT {
     @Test
     @Tag("long")
     @Tag("shop")
-    void large_shop_migrates_with_two_providers() throws Exception {
+    void importing_thousands_of_stripe_and_adyen_payments_causes_no_refund_errors() throws Exception {
         int payments = Integer.getInteger("shop.payments", 2_000);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             Future<MovingShop.Result> stripe = threads.submit(() -> moveIn("stripe", payments));

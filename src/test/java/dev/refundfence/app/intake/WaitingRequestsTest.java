@@ -42,7 +42,7 @@ class WaitingRequestsTest {
     private final AtomicInteger connections = new AtomicInteger();
 
     @Test
-    void duplicate_requests_beyond_concurrency_limit_all_get_result() {
+    void duplicate_long_polling_requests_all_receive_same_refund() {
         shop.pay(key, 100);
         WaitingRequests waiting = fixture.bean("dev.refundfence.app.intake.WaitingRequests", WaitingRequests.class);
         CompletableFuture<Response> first = inBackground(() -> request("wait=100000"));
@@ -64,7 +64,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void unfinished_refund_is_returned_when_wait_expires_or_is_malformed() {
+    void current_state_is_returned_if_wait_times_out_or_header_is_invalid() {
         shop.pay(key, 100);
 
         assertThat(summary(request("wait=1"))).isEqualTo("201 ready  wait=1");
@@ -72,7 +72,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void request_for_held_refund_returns_without_waiting_for_provider() {
+    void request_does_not_wait_for_result_if_payment_is_disputed() {
         shop.pay(key, 100);
         shop.post("/v1/payments/" + key + "/dispute", null, "{\"disputed\":true}");
 
@@ -80,7 +80,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void waiting_requests_share_one_database_poll_and_return_if_it_fails() {
+    void long_polling_requests_share_one_query_and_return_if_it_fails() {
         try (WaitingRequests waiting = withoutDatabase(2)) {
             waiting.poll();
             assertThat(connections).as("while nobody waits").hasValue(0);
@@ -96,7 +96,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void requests_stop_waiting_at_concurrency_limit_or_shutdown() {
+    void long_polling_request_returns_early_on_overload_or_shutdown() {
         WaitingRequests waiting = withoutDatabase(1);
         var only = inBackground(() -> waiting.await(refund, LONG));
         Waits.await().until(() -> waiting.count() == 1);

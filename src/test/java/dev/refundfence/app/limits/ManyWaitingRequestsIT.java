@@ -105,7 +105,7 @@ class ManyWaitingRequestsIT {
     }
 
     @Test
-    void waiting_requests_block_neither_other_requests_nor_shutdown() {
+    void long_polling_requests_block_neither_other_requests_nor_shutdown() {
         // The first round only warms the application up.
         serveOthers();
         Map<String, String> alone = serveOthers();

@@ -75,7 +75,7 @@ class RequestLimitsIT {
         "Authorization: Negotiate Y,              30000, 66000",
         "Referer: http://127.0.0.1/desk/find?q=,  4000,  8192"
     })
-    void browser_and_proxy_headers_have_higher_size_limit(String header, int allowed, int tooLong) {
+    void large_cookie_and_authentication_headers_are_accepted_up_to_limit(String header, int allowed, int tooLong) {
         assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(allowed)))
                 .startsWith("HTTP/1.1 200");
         assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(tooLong)))
@@ -141,7 +141,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void requests_from_ended_session_do_not_count_toward_operators_limit() {
+    void requests_with_logged_out_cookie_do_not_use_up_operators_concurrency_limit() {
         String ended = RawRequest.session(URL, ANN);
         RawRequest.submit(URL, "/desk/logout", ended, "");
         String current = RawRequest.session(URL, ANN);

@@ -134,7 +134,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void reports_total_of_unpaid_batch_lines() {
+    void gauge_counts_unpaid_rows_across_all_batches() {
         scene.sql.sql("""
                 INSERT INTO batches (caller, name, header, format, state, totals, needs_approval, created_at, changed_by, changed_at,
                     ended_at, unhandled_lines)
@@ -147,7 +147,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void gauges_report_unmatched_webhooks_undeliverable_events_and_pauses() {
+    void gauges_report_unmatched_webhooks_undeliverable_events_and_paused_providers() {
         scene.accepted();
         new EvidenceInbox(scene.transactions)
                 .store(
@@ -172,7 +172,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void only_gauges_read_from_database_disappear_during_its_outage() {
+    void database_outage_removes_backlog_gauges_but_keeps_request_counters() {
         scene.accepted();
         gauges.refresh();
         assertThat(value("refund.database.up")).isEqualTo(1);

@@ -115,7 +115,7 @@ class MetricNamesTest {
     }
 
     @Test
-    void every_metric_event_is_exercised_by_this_test() {
+    void sample_events_in_this_test_cover_every_metric_event_type() {
         assertThat(EVERYTHING.stream().<Class<?>>map(MetricEvent::getClass))
                 .containsExactlyInAnyOrder(MetricEvent.class.getPermittedSubclasses());
     }

@@ -76,7 +76,7 @@ class ProviderCallObserverTest {
     }
 
     @Test
-    void nested_provider_call_is_timed_once() {
+    void each_provider_call_is_timed_exactly_once() {
         assertThat(gateway.send(null).outcome()).isEqualTo(new Succeeded("pr-1"));
         gateway.find("pr-1", new PaymentQuery("ledger", "default", "pay-1", new Money(1, "EUR"), null, null));
         gateway.readPayment(null, List::of);
@@ -89,7 +89,7 @@ class ProviderCallObserverTest {
     }
 
     @Test
-    void gateway_method_that_makes_no_request_is_not_timed() {
+    void adapter_method_that_does_not_call_provider_is_not_timed() {
         assertThat(gateway.account()).isEqualTo("default");
         assertThat(gateway.render(null, PaymentRead.NOT_READ)).isEqualTo("request");
 

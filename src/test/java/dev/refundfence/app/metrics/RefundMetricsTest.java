@@ -31,7 +31,7 @@ class RefundMetricsTest {
     private final RefundScene scene = new RefundScene();
 
     @Test
-    void counts_requests_by_result_excluding_repeats() {
+    void request_counter_counts_accepted_and_conflicting_requests_but_not_retries() {
         scene.payment("pay-1");
 
         scene.ask("r-1", "pay-1", 1500);
@@ -44,7 +44,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void counts_claims_by_result_and_takeovers_separately() {
+    void taking_over_refund_from_another_worker_increments_takeover_counter() {
         Fence lost = scene.claimed(scene.accepted());
         scene.claim(lost.jobId());
         assertThat(scene.count("refund.takeovers")).isZero();
@@ -57,7 +57,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void counts_actions_of_stale_worker_as_blocked_by_fence() {
+    void rejected_writes_of_stale_worker_are_counted() {
         Fence lost = scene.sending();
         scene.takenOver(lost);
 
@@ -75,7 +75,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void current_worker_is_not_counted_as_blocked_by_fence() {
+    void normal_worker_does_not_increment_blocked_write_counter() {
         Fence fence = scene.sending();
 
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -86,7 +86,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void write_changed_from_retry_to_success_is_not_counted_as_blocked() {
+    void retry_overridden_by_known_success_does_not_increment_blocked_write_counter() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
@@ -98,7 +98,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void counts_stopped_sends_by_reason() {
+    void prevented_resend_is_counted_with_its_reason() {
         Fence first = scene.sending();
         scene.writes.force(
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
@@ -111,7 +111,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void counts_provider_responses_and_webhooks_as_matched_or_unmatched() {
+    void provider_messages_are_counted_by_whether_they_match_known_refund() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -157,7 +157,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void counts_dispatched_refunds_that_no_worker_claimed_in_time() {
+    void counts_refunds_that_no_worker_picked_up_in_time() {
         long job = scene.accepted();
         assertThat(scene.admissions.admitDueWork()).hasSize(1);
         assertThat(scene.count("refund.admissions.expired")).isZero();

@@ -37,7 +37,7 @@ class ApprovalIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void large_refunds_wait_for_approval_rejection_or_cancel() throws Exception {
+    void large_refund_is_sent_only_if_operator_approves_it() throws Exception {
         STRIPE.capture("pi_large", 90_000, "chf");
         shop.register(
                 "large", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));

@@ -78,7 +78,7 @@ class OperatorControlsIT {
     }
 
     @Test
-    void workflow_reset_while_waiting_sends_refund_once() throws Exception {
+    void resetting_workflow_of_queued_refund_sends_it_once() throws Exception {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-waits", 900, "TWD");
         shop.allowSends(false);
@@ -93,7 +93,7 @@ class OperatorControlsIT {
     }
 
     @Test
-    void workflow_reset_to_before_send_pays_once() throws Exception {
+    void resetting_workflow_during_provider_call_pays_refund_once() throws Exception {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-sent", 1500, "TWD");
         // The call is still open when the new run repeats it, and the key would not prevent a second refund.

@@ -44,7 +44,7 @@ class RecoveryModeIT {
     }
 
     @Test
-    void health_endpoint_reports_recovery_cause_while_probes_stay_up() {
+    void recovery_mode_fails_its_own_health_check_but_not_liveness_or_readiness() {
         // No command, so that only the periodic check can tell the instance.
         new OperatorProbe(stack)
                 .owner()
@@ -66,7 +66,7 @@ class RecoveryModeIT {
     }
 
     @Test
-    void sends_and_cancels_wait_until_recovery_ends() {
+    void refunds_are_neither_sent_nor_cancelled_until_recovery_mode_ends() {
         shop.capture("pay-recovery", 900, "TWD");
         assertThat(refunds("recovery", "start", "--reason", "moving")).endsWith("exit 0");
         shop.refunds().request(new NewRefund("recovery-sent", "pay-recovery", new Money(300, "TWD")));
@@ -103,7 +103,7 @@ class RecoveryModeIT {
 
             ann.page.locator("#reason-nothing_lost").fill("moved");
 
-            assertThat(ann.press("End and resume sending").text()).contains("Recovery mode is off");
+            assertThat(ann.press("End recovery and resume sending").text()).contains("Recovery mode is off");
         }
     }
 

@@ -40,7 +40,7 @@ class ReviewIT {
     }
 
     @Test
-    void two_operators_confirm_payout_and_it_is_recorded_once() throws Exception {
+    void refund_in_review_succeeds_after_two_operators_confirm_it_was_paid() throws Exception {
         shop.capture("pay-1", 1500, "TWD");
         // Hidden, so that no lookup corrects the response.
         shop.ledger().inject("odd-1", "webhook_never", "wrong_amount by_minor=-500", "hide");

@@ -121,7 +121,7 @@ class SingleSignOnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"<html>", "{}"})
-    void unreadable_signing_keys_do_not_invalidate_token(String keys) throws JOSEException {
+    void unreadable_signing_keys_are_reported_as_outage_not_invalid_token(String keys) throws JOSEException {
         answers.put("/keys", keys);
         String token = signed(newKey(), issuer);
 
@@ -129,7 +129,7 @@ class SingleSignOnTest {
     }
 
     @Test
-    void rejects_token_with_unknown_signing_key_while_refresh_is_throttled() throws JOSEException {
+    void token_with_unknown_signing_key_is_rejected_on_every_attempt() throws JOSEException {
         answers.put("/keys", new JWKSet(newKey().toPublicJWK()).toString());
         String token = signed(newKey(), issuer);
 

@@ -55,7 +55,7 @@ class UnnecessaryReviewIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void takeover_before_send_does_not_mark_refund_as_possibly_paid(String provider) throws InterruptedException {
+    void worker_stalling_before_send_does_not_make_refund_look_possibly_paid(String provider) throws InterruptedException {
         Purchase undisturbed = Purchase.at(provider);
         refundInDashboard(undisturbed);
         undisturbed.ask("unsent", 3_000);
@@ -95,7 +95,7 @@ class UnnecessaryReviewIT {
 
     @ParameterizedTest(name = "its webhook arrived: {0}")
     @ValueSource(booleans = {true, false})
-    void small_goodwill_refund_causes_no_review(boolean webhookArrived) throws InterruptedException {
+    void small_earlier_dashboard_refund_does_not_make_new_refund_need_review(boolean webhookArrived) throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         STRIPE.refundInDashboard(purchase.id(), 500);
         if (webhookArrived) {
@@ -114,7 +114,7 @@ class UnnecessaryReviewIT {
 
     /** Adyen has paid the first refund, and operators see that in its dashboard. A week later the shop asks for another amount. */
     @Test
-    void lost_adyen_webhook_needs_one_operator_decision() throws InterruptedException {
+    void lost_adyen_webhook_takes_only_one_manual_decision_to_resolve() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         List<String> decisions = new ArrayList<>();
         purchase.ask("first", 3_000);

@@ -79,7 +79,7 @@ class DataSentToProviderIT {
     }
 
     @Test
-    void operators_reason_is_not_sent_to_provider() {
+    void refund_reason_typed_by_operator_is_not_sent_to_provider() {
         var scene = new PaymentScene(shop, CALLER, "internal", new Money(10_000, "EUR"));
         fake.capture(scene.atStripe(), 10_000, "EUR");
         observe(scene.atStripe());

@@ -42,7 +42,7 @@ class DeclineReasonsIT {
         refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
         reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear
         """)
-    void manual_payout_is_blocked_when_adyen_may_have_paid(String name, String reason, String state)
+    void manual_payout_is_blocked_if_adyen_decline_suggests_already_refunded(String name, String reason, String state)
             throws InterruptedException {
         DeclineFixture scene = rejectedByAdyen(name, reason);
         scene.age("2 HOUR");
@@ -95,7 +95,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void wrong_adyen_payment_id_can_be_corrected_after_refund_finishes() throws InterruptedException {
+    void wrong_adyen_payment_id_can_be_corrected_only_after_refund_has_failed() throws InterruptedException {
         DeclineFixture scene = rejectedByAdyen("capture-reference", "Transaction not found");
         String right = scene.fake().paymentId(7_199);
         scene.fake().capture(right, 8_000, "EUR");
@@ -121,7 +121,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void refund_above_mollie_maximum_is_stopped_and_shows_maximum() {
+    void refund_above_what_mollie_can_refund_needs_review_and_shows_limit() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");
@@ -165,7 +165,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void paying_out_voucher_part_manually_leaves_rest_refundable_at_mollie() {
+    void manually_repaying_voucher_share_does_not_reduce_amount_refundable_at_mollie() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");

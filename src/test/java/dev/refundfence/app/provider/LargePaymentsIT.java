@@ -28,7 +28,7 @@ class LargePaymentsIT {
     }
 
     @Test
-    void dashboard_refunds_are_not_looked_up_individually() throws InterruptedException {
+    void payment_with_hundreds_of_dashboard_refunds_needs_few_provider_calls() throws InterruptedException {
         List<Purchase> large = IntStream.of(130, 190, 260, 320)
                 .mapToObj(LargePaymentsIT::withDashboardRefunds)
                 .toList();

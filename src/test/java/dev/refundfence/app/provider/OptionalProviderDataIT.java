@@ -48,7 +48,7 @@ class OptionalProviderDataIT {
     private Claims claims;
 
     @Test
-    void review_shows_matching_dashboard_refund_of_subscription_payment() throws InterruptedException {
+    void paypal_subscription_refund_needs_review_after_equal_dashboard_refund() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 3_000);
@@ -63,7 +63,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void subscription_payment_can_be_refunded_repeatedly_while_paypal_total_matches() {
+    void paypal_subscription_payment_can_be_partly_refunded_several_times() {
         String sale = subscription();
 
         for (long minor : List.of(1_000L, 3_000L, 500L)) {
@@ -89,7 +89,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void unexplained_refunded_total_at_paypal_is_flagged_until_webhook_arrives() throws InterruptedException {
+    void unknown_refund_in_paypals_total_is_flagged_until_its_webhook_arrives() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 2_000);
@@ -108,7 +108,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void unsent_refund_is_paid_after_takeover_even_without_provider_lookup() {
+    void stalled_workers_unsent_refund_is_paid_even_if_paypal_lookup_is_impossible() {
         String sale = claimedByAStalledWorker();
 
         SHOP.updates

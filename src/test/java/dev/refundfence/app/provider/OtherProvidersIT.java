@@ -151,7 +151,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void new_refund_is_blocked_until_return_of_adyen_refund_is_confirmed() throws InterruptedException {
+    void new_refund_is_not_sent_while_earlier_adyen_refund_may_have_been_paid() throws InterruptedException {
         Scene scene = Scene.at("adyen", "fixed");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -178,7 +178,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_failure_before_registration_or_partly_won_dispute_blocks_refunds() throws InterruptedException {
+    void unexplained_adyen_refund_failure_or_partial_chargeback_reversal_needs_review() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.signedEventJson("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
@@ -193,7 +193,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_success_webhook_after_failure_blocks_further_refunds() throws InterruptedException {
+    void payment_needs_review_if_adyen_reports_refund_failed_then_succeeded() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         Scene scene = Scene.at("adyen", "after-all");
         scene.tell(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
@@ -226,7 +226,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void paypal_reversal_stays_unexplained_until_lost_dispute_accounts_for_it() throws InterruptedException {
+    void paypal_payment_reversal_is_matched_to_dispute_once_dispute_is_lost() throws InterruptedException {
         Scene scene = Scene.at("paypal", "taken");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -247,7 +247,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_reversal_with_different_reference_marks_refund_returned() throws InterruptedException {
+    void adyen_refund_reversal_is_matched_by_our_key_when_reference_differs() throws InterruptedException {
         Scene scene = Scene.at("adyen", "reversal");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -301,7 +301,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"012", "210", "120", "201"})
-    void second_adyen_chargeback_without_payment_id_is_counted(String order) throws InterruptedException {
+    void repeated_adyen_chargeback_is_deducted_whatever_order_webhooks_arrive_in(String order) throws InterruptedException {
         Scene scene = Scene.at("adyen", "chargeback-" + order);
         List<String> events = new ArrayList<>();
         for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {
@@ -318,7 +318,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void forged_paypal_webhook_with_genuine_signature_changes_nothing() throws InterruptedException {
+    void tampered_paypal_webhook_that_passes_signature_check_changes_nothing() throws InterruptedException {
         Scene scene = Scene.at("paypal", "forged");
         scene.fake().setInitialStatus(scene.id, "PENDING");
         scene.ask(scene.name);
@@ -341,7 +341,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void expired_paypal_token_is_renewed_to_read_dispute() throws InterruptedException {
+    void expired_paypal_access_token_is_renewed_automatically() throws InterruptedException {
         Scene scene = Scene.at("paypal", "token");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -365,7 +365,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
-    void worker_stalled_61_minutes_sends_nothing_to_mollie(FakeProvider.Fault fault) {
+    void refund_is_not_resent_after_mollie_forgets_its_idempotency_key(FakeProvider.Fault fault) {
         Scene scene = Scene.at("mollie", "late-" + fault);
         FakeProvider mollie = scene.fake();
         mollie.injectFaults(scene.id, fault);

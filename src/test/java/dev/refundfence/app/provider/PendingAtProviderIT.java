@@ -30,7 +30,7 @@ class PendingAtProviderIT {
         mollie | pending    | {"type":"payment.paid","entityId":"ID"}
         paypal | PENDING    | {"event_type":"PAYMENT.CAPTURE.COMPLETED","resource":{"id":"ID"}}
         """)
-    void refund_waits_until_bank_debit_succeeds(String provider, String status, String event)
+    void refund_waits_until_customers_original_payment_clears(String provider, String status, String event)
             throws InterruptedException {
         Purchase purchase = waitingForDebit(provider, status);
         purchase.rows().postpone(Duration.ofDays(1));
@@ -59,7 +59,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void batch_uses_expected_amount_of_payment_still_being_collected() {
+    void batch_preview_uses_full_amount_of_payment_that_has_not_cleared() {
         var file =
                 new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
         for (String amounts : List.of("100.00,all", ",all", "100.00,100.00")) {
@@ -134,7 +134,7 @@ class PendingAtProviderIT {
 
     @ParameterizedTest
     @CsvSource({"mollie, pending, refunded", "stripe, pending, succeeded", "paypal, PENDING, COMPLETED"})
-    void pending_refund_missing_at_provider_needs_review(String provider, String status, String paidStatus) {
+    void pending_refund_needs_review_if_provider_can_no_longer_find_it(String provider, String status, String paidStatus) {
         Purchase purchase = pending(Purchase.at(provider), status);
 
         purchase.fake().deleteRefunds(purchase.id());
@@ -156,7 +156,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void unrecognized_decline_triggers_payment_lookup() {
+    void unrecognized_decline_makes_us_check_provider_for_other_refunds() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake()
                 .onceBeforeNextResponse(
@@ -174,7 +174,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void refund_cancelled_at_stripe_stops_waiting_for_funds() throws InterruptedException {
+    void refund_pending_for_insufficient_funds_fails_when_stripe_cancels_it() throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.setRefundReason(purchase.id(), "insufficient_funds");
         pending(purchase, "pending");

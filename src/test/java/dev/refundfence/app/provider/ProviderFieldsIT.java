@@ -51,7 +51,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void operators_can_resend_refund_when_connect_transfer_is_already_reversed() {
+    void operators_can_resend_refund_without_reversing_stripe_connect_transfer() {
         SharedStack.STRIPE.reverseTransfer(purchase.id());
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":%s}}""";
@@ -110,7 +110,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void desk_offers_no_retry_that_would_drop_provider_fields() {
+    void desk_offers_no_retry_for_failed_refund_with_provider_specific_fields() {
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":false}}""";
         SharedStack.STRIPE.setInitialStatus(purchase.id(), "failed");
@@ -118,7 +118,7 @@ class ProviderFieldsIT {
         assertThat(purchase.awaitDecision("r")).isEqualTo("failed");
 
         assertThat(DeclineFixture.desk().open("/desk/refund" + query).text())
-                .contains("cannot include these fields")
+                .contains("cannot set such parameters")
                 .doesNotContain("Create a new refund");
     }
 }

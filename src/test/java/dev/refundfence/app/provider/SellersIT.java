@@ -36,7 +36,7 @@ class SellersIT {
     private final DeskClient desk = DeclineFixture.desk();
 
     @Test
-    void refund_for_disconnected_seller_shows_cause_and_resumes_automatically() {
+    void refund_waits_while_sellers_stripe_account_is_disconnected_then_succeeds() {
         STRIPE.captureDirectCharge("acct_gone", "pi_gone", 4_500, "EUR", 0);
         var payment = new NewPayment("gone", "stripe", "pi_gone", TICKET).withSeller("acct_gone");
         assertThat(SHOP.refunds().register(payment)).isEqualTo(new Registration.Registered());
@@ -61,7 +61,7 @@ class SellersIT {
     }
 
     @Test
-    void operators_refund_waits_until_seller_has_enough_funds() throws InterruptedException {
+    void refund_waits_until_sellers_stripe_account_has_enough_funds() throws InterruptedException {
         STRIPE.captureDirectCharge("acct_broke", "pi_broke", 4_500, "EUR", 0);
         STRIPE.captureDirectCharge("acct_broke", "pi_unregistered", 4_500, "EUR", 0);
         STRIPE.refundInDashboard("pi_unregistered", 100);
@@ -75,7 +75,7 @@ class SellersIT {
         SHOP.await(
                 "the wait for the seller", "broke", () -> scene.page(desk).contains("The seller’s balance is too low"));
         assertThat(desk.open("/desk/providers").text())
-                .contains("Sellers’ accounts: 1 refund is waiting for €45.00 in funds (acct_broke)");
+                .contains("Waiting for sellers to add funds: 1 refund is waiting for €45.00 in funds (acct_broke)");
         STRIPE.topUpSeller("acct_broke");
         scene.deliverEvent(2);
         SHOP.awaitState("broke", "succeeded");

@@ -72,7 +72,7 @@ class SlowProvidersIT {
     }
 
     @Test
-    void slow_provider_still_receives_refunds_on_first_attempt() {
+    void refund_to_slow_provider_is_sent_without_needing_retry() {
         fakes.forEach((name, fake) -> {
             fake.capture(fake.paymentId(1), 10_000, "EUR");
             var atProvider = new Payment.ProviderRef(name, fake.settings().get("account"), fake.paymentId(1));

@@ -100,7 +100,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void original_refund_is_found_when_resend_gets_amount_too_large() {
+    void original_refund_is_found_when_resend_is_declined_as_too_large() {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_most", 1);
@@ -135,7 +135,7 @@ class StripeIT {
     }
 
     @Test
-    void decline_of_first_send_fails_refund() {
+    void refund_fails_when_stripe_declines_first_request() {
         takes("rejected");
         stripe.rejectNext("pi_rejected", "\"code\":\"amount_too_small\"");
         asks("rejected");
@@ -157,7 +157,7 @@ class StripeIT {
     }
 
     @Test
-    void early_and_repeated_webhooks_change_nothing() {
+    void webhook_arriving_before_stripes_response_and_again_later_is_recorded_once() {
         takes("early");
         stripe.onceBeforeNextResponse(
                 "pi_early", () -> assertThat(tells("early", "evt_early")).isEqualTo(204));
@@ -169,7 +169,7 @@ class StripeIT {
     }
 
     @Test
-    void only_newer_failure_webhook_overrides_successful_refund() {
+    void succeeded_refund_ignores_old_pending_webhook_but_not_later_failure() {
         takes("bounced");
         stripe.setInitialStatus("pi_bounced", "pending");
         asks("bounced");

@@ -109,7 +109,7 @@ class ClusterIT {
 
     @Test
     @Order(1)
-    void switchover() throws Throwable {
+    void survives_planned_switch_of_database_primary() throws Throwable {
         assertSurvives("a switchover", () -> {
             String next = group.others(installation.primary()).getFirst().executeSql("SELECT @@server_uuid");
             installation.query("SELECT group_replication_set_as_primary('" + next + "')");
@@ -178,7 +178,7 @@ class ClusterIT {
 
     @Test
     @Order(7)
-    void survives_three_faults_during_backlog() throws InterruptedException {
+    void queued_refunds_are_paid_once_despite_database_instance_and_temporal_failures() throws InterruptedException {
         Installation.PROVIDERS.forEach(installation.operators::pause);
         IntStream.range(0, BACKLOG / 2).parallel().forEach(any -> installation.requestAtEachProvider(PARTIAL));
         int sendsAtTheEnd = installation.sends() + BACKLOG;
@@ -202,7 +202,7 @@ class ClusterIT {
 
     @Test
     @Order(8)
-    void restarting_database_cluster_from_another_member_starts_recovery_mode() {
+    void forcing_new_mysql_cluster_from_replica_starts_recovery_mode() {
         MysqlNode primary = installation.primary();
         MysqlNode other = group.others(primary).getFirst();
         // The member has every commit, so only the group's new id shows that it was not elected.

@@ -132,7 +132,7 @@ class NoDataLossIT {
     }
 
     @Test
-    void idle_instance_starts_no_workflow() {
+    void periodic_checks_start_no_temporal_workflows_while_idle() {
         awaitNamespaceRecord();
         installation.await("the end of all runs", () -> servers.countWorkflows("ExecutionStatus = 'Running'") == 0);
         long before = servers.countWorkflows(INCLUDING_HIDDEN);

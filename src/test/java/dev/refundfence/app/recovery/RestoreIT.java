@@ -154,7 +154,7 @@ class RestoreIT {
 
     /** Temporal is lost too, and nobody resends a webhook or uploads a report. That leaves Stripe's payment read and Adyen's keys. */
     @Test
-    void dump_and_binary_log_are_restored_on_a_new_server() throws Throwable {
+    void database_can_be_restored_on_new_server_from_dump_and_binlog() throws Throwable {
         prepareBackups();
         Process copying = shell.shell(Guide.block("restore", "--stop-never"))
                 .redirectErrorStream(true)

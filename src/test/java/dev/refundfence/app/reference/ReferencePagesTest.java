@@ -56,7 +56,7 @@ class ReferencePagesTest {
     }
 
     @Test
-    void example_environment_variables_set_their_settings() {
+    void environment_variable_examples_in_documentation_work() {
         Map<String, Object> variables = Pattern.compile("\\| `(REFUNDS_\\w+)=([^`]+)` \\|")
                 .matcher(Markdown.template("settings"))
                 .results()

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReleasedFilesTest {
     @Test
-    void released_files_exist_and_are_unchanged() throws IOException {
+    void released_migrations_and_workflow_histories_are_unchanged() throws IOException {
         List<String> released = Files.readAllLines(Folders.home().resolve(".ci/released.sha256"));
 
         assertThat(released).isNotEmpty();

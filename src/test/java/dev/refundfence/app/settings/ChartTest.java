@@ -120,12 +120,12 @@ class ChartTest {
             --set-json=networkPolicy.httpFrom=[]          | networkPolicy.httpFrom must list
             --set-json=networkPolicy.managementFrom=[]    | networkPolicy.managementFrom must list Prometheus
             """)
-    void missing_or_unsafe_value_error_explains_fix(String argument, String message) throws Exception {
+    void missing_or_unsafe_helm_value_fails_with_helpful_message(String argument, String message) throws Exception {
         assertThat(helm("template", EVERY_VALUE, argument)).contains(message).endsWith("exit 1");
     }
 
     @Test
-    void pods_are_restricted_and_only_migration_job_gets_migration_password() throws Exception {
+    void pods_run_unprivileged_and_only_migration_job_gets_migration_password() throws Exception {
         Map<String, JsonNode> objects = rendered();
 
         assertThat(List.of(objects.get(JOB), objects.get(DEPLOYMENT))).allSatisfy(owner -> {
@@ -144,7 +144,7 @@ class ChartTest {
 
     @ParameterizedTest
     @ValueSource(strings = {DEPLOYMENT, JOB})
-    void helm_pod_values_apply_to_application_and_migration_job(String name) throws Exception {
+    void pod_settings_apply_to_both_deployment_and_migration_job(String name) throws Exception {
         JsonNode values = yaml(Files.readString(Folders.home().resolve(EVERY_VALUE_FILE)));
 
         JsonNode owner = rendered(EVERY_VALUE).get(name);
@@ -202,7 +202,7 @@ class ChartTest {
     }
 
     @Test
-    void helm_values_for_migration_job_override_application_values() throws Exception {
+    void migration_job_settings_override_shared_pod_settings() throws Exception {
         Map<String, JsonNode> objects = rendered(
                 EVERY_VALUE,
                 "--set=migration.nodeSelector.disk=ssd,migration.serviceAccountName=schema-owner",
@@ -216,7 +216,7 @@ class ChartTest {
     }
 
     @Test
-    void first_install_creates_service_account_and_policy_before_migration_job() throws Exception {
+    void service_account_and_network_policy_are_created_before_migration_job() throws Exception {
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
 
         assertThat(text(objects.get(JOB), POD + "/serviceAccountName")).isEqualTo("refunds-migration");
@@ -250,7 +250,7 @@ class ChartTest {
     }
 
     @Test
-    void service_monitor_scrapes_management_port_with_job_name_alerts_expect() throws Exception {
+    void prometheus_job_name_in_service_monitor_matches_alert_rules() throws Exception {
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
 
         JsonNode monitor = objects.get("ServiceMonitor/refunds");
@@ -267,7 +267,7 @@ class ChartTest {
     }
 
     @Test
-    void network_policy_opens_each_port_only_to_its_peers() throws Exception {
+    void network_policy_allows_only_configured_sources_on_each_port() throws Exception {
         JsonNode values =
                 yaml(Files.readString(Folders.home().resolve(EVERY_VALUE_FILE))).path("networkPolicy");
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
@@ -293,7 +293,7 @@ class ChartTest {
     }
 
     @Test
-    void application_accepts_rendered_settings_and_secrets() throws Exception {
+    void configuration_generated_by_helm_passes_application_validation() throws Exception {
         Map<String, JsonNode> objects = rendered();
         String secret = "s".repeat(32);
         write(

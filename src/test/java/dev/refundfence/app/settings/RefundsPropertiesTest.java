@@ -67,7 +67,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void workflow_authentication_has_no_default() {
+    void missing_workflow_authentication_setting_is_an_error() {
         Map<String, String> settings = new HashMap<>(WORKING);
         settings.remove("refunds.workflow-authentication");
 
@@ -197,7 +197,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void stripe_works_with_only_documented_variables() throws IOException {
+    void environment_variables_in_stripe_guide_are_enough_to_configure_stripe() throws IOException {
         Map<String, Object> variables =
                 new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
         variables.put("REFUNDS_WORKFLOW_AUTHENTICATION", "namespace");
@@ -223,7 +223,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void stripe_account_mode_must_match_api_key() {
+    void rejects_stripe_test_key_for_live_account() {
         String stripe = "refunds.providers.stripe.";
 
         assertThat(faults(Map.of(
@@ -327,7 +327,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void configured_provider_contract_overrides_only_specified_defaults() {
+    void overriding_some_provider_settings_keeps_defaults_for_the_rest() {
         var usual = bind(Map.of()).providers().get("ledger").contract().applyTo(LedgerContract.DEFAULT);
         var agreed = bind(Map.of(
                         "refunds.providers.ledger.contract.key-life", "0s",
@@ -425,7 +425,7 @@ class RefundsPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({"3s, PT30S", "30s, PT98S"})
-    void longer_provider_timeouts_lengthen_workers_lease(String readTimeout, Duration lease) {
+    void worker_lease_gets_longer_when_provider_timeout_is_raised(String readTimeout, Duration lease) {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 
         assertThat(faults(slow)).isEmpty();

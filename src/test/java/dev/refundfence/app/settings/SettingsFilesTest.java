@@ -25,7 +25,7 @@ class SettingsFilesTest {
     }
 
     @Test
-    void rotated_secrets_are_reloaded_and_reported() throws IOException {
+    void changed_secret_files_are_detected_and_read_again() throws IOException {
         Path secrets = Files.createDirectory(folder.resolve("secrets"));
         Path yaml = Files.writeString(
                 folder.resolve("settings.yml"), "refunds.operators: [{password: '${password-of-ann}'}]");
@@ -59,7 +59,7 @@ class SettingsFilesTest {
     }
 
     @Test
-    void renewed_server_certificate_is_reported() throws IOException {
+    void change_to_tls_certificate_file_is_detected() throws IOException {
         Path certificate = Files.writeString(folder.resolve("tls.crt"), "first");
         Files.setLastModifiedTime(certificate, FileTime.fromMillis(1_000));
         SettingsFiles files = startWith(Map.of("server.ssl.certificate", "file:" + certificate));

@@ -33,7 +33,7 @@ class SsoPropertiesTest {
     }
 
     @Test
-    void groups_map_to_roles_and_secret_stays_hidden() {
+    void groups_map_to_roles_and_client_secret_is_not_printed() {
         assertThat(bound().validate()).isEmpty();
         assertThat(bound().sso().rolesOf(List.of("sales", "treasury"))).containsExactly("approver");
         assertThat(bound().toString()).doesNotContain("hidden");

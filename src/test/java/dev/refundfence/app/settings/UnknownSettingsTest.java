@@ -77,7 +77,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void single_operator_limits_must_be_set_per_payment_and_per_day() {
+    void limits_for_acting_without_approval_need_both_payment_and_daily_amounts() {
         set("refunds.operators[0].roles", "reviewer");
         set("REFUNDS_ALONE_PERPAYMENT_EUR", "5000");
         assertThat(errors()).singleElement().asString().contains("must list the same currencies");
@@ -111,7 +111,7 @@ class UnknownSettingsTest {
                 "refunds.db.migration-password-file | pom.xml | must not be readable",
                 "refunds.db.password:hidden | x | refunds.db.password is ignored"
             })
-    void value_that_would_be_misread_or_ignored_is_rejected(String name, String value, String error) {
+    void ambiguous_value_such_as_duration_without_unit_is_rejected(String name, String value, String error) {
         set(name, value);
 
         assertThat(errors()).singleElement().asString().contains(error).doesNotContain("hidden");
@@ -175,7 +175,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void allows_overridden_settings_placeholders_and_cli_variables() {
+    void overridden_settings_and_cli_variables_are_not_reported_as_unknown() {
         set("refunds.db.user", "overridden");
         set("refunds.callers.shop.secrets[0]", "overridden");
         set("refunds.callers.shop.secrets[1]", "overridden");

@@ -67,7 +67,7 @@ class DailyReconciliationIT {
     }
 
     @Test
-    void settlement_file_confirms_paid_refund_and_later_reveals_its_return() throws IOException {
+    void refund_is_marked_returned_when_later_settlement_file_shows_it_failed() throws IOException {
         capture("agreed");
         SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
         SHOP.awaitState("agreed", "succeeded");

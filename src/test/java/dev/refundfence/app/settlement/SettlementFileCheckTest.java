@@ -63,7 +63,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void reads_adyen_modification_reference_and_gross_amount() throws IOException {
+    void parses_refund_ids_and_amounts_from_adyen_report() throws IOException {
         SettlementFileCheck check = check(SampleFormat.ADYEN);
 
         assertThat(lines(check))
@@ -88,7 +88,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void second_adyen_chargeback_is_not_duplicate_line() throws IOException {
+    void second_adyen_chargeback_with_same_reference_is_not_rejected_as_duplicate() throws IOException {
         String row = "Shop,8801,2026-12-23 12:00:00,CET,%s,8809,EUR,%s,,,7\n";
         String rows = row.formatted("Chargeback", "47.00,")
                 + row.formatted("ChargebackReversed", ",47.00")
@@ -117,7 +117,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void reads_paypal_amounts_as_hundredths_and_skips_incoming_refunds() throws IOException {
+    void parses_outgoing_refunds_from_paypal_report() throws IOException {
         SettlementFileCheck check = check(SampleFormat.PAYPAL);
 
         assertThat(lines(check)).containsExactly("5 7RE1 succeeded 700 JPY [5PAY] " + KEY);
@@ -170,7 +170,7 @@ class SettlementFileCheckTest {
             ADYEN  | 1.250              | 1.25
             PAYPAL | Transaction Debit  | Transaction  Debit
             """)
-    void harmless_format_change_does_not_affect_parsed_result(SampleFormat format, String right, String changed)
+    void differences_in_letter_case_or_trailing_zeros_parse_identically(SampleFormat format, String right, String changed)
             throws IOException {
         assertThat(FILES.get(format)).contains(right);
         assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
@@ -221,7 +221,7 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void rejects_file_from_another_provider_but_accepts_generic_format(SampleFormat format) throws IOException {
+    void rejects_other_providers_report_format_but_accepts_generic_csv(SampleFormat format) throws IOException {
         SampleFormat other = format == SampleFormat.ADYEN ? SampleFormat.STRIPE : SampleFormat.ADYEN;
 
         assertThatIllegalArgumentException()
@@ -261,14 +261,14 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void warns_about_adyen_report_without_closing_row() throws IOException {
+    void warns_that_adyen_report_without_payout_row_may_be_truncated() throws IOException {
         String cut = FILES.get(SampleFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
 
         assertThat(check(SampleFormat.ADYEN, cut).warning()).contains("truncated");
     }
 
     @Test
-    void rejects_too_many_lines_for_one_refund() {
+    void rejects_file_listing_same_refund_more_than_ten_times() {
         String lines = IntStream.range(0, 11)
                 .mapToObj(i -> "txn_" + i + ",refund,re_1,-1.00,eur\n")
                 .collect(Collectors.joining());

@@ -53,7 +53,7 @@ class BackgroundTasksTest {
     }
 
     @Test
-    void persistent_jvm_errors_fail_liveness_but_exceptions_do_not() {
+    void liveness_probe_fails_on_repeated_jvm_errors_but_not_on_exceptions() {
         Runnable broken = () -> watch.run("sweep", LIMIT, () -> {
             throw new NoClassDefFoundError();
         });
@@ -76,7 +76,7 @@ class BackgroundTasksTest {
     }
 
     @Test
-    void hung_task_fails_liveness_probe_except_during_outage() throws Exception {
+    void hung_task_fails_liveness_probe_unless_dependencies_are_down() throws Exception {
         var step = new HangingStep();
         task.start(Duration.ofMillis(1), () -> {
             step.run();
@@ -98,7 +98,7 @@ class BackgroundTasksTest {
     }
 
     @Test
-    void scheduled_methods_are_monitored() throws Exception {
+    void hung_spring_scheduled_method_fails_liveness_probe() throws Exception {
         var step = new HangingStep();
         var scheduler = new SimpleAsyncTaskScheduler();
         try (var context = new AnnotationConfigApplicationContext()) {

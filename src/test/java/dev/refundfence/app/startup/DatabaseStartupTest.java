@@ -47,7 +47,7 @@ class DatabaseStartupTest {
         "1665, binlog_format=ROW",
         "1040, max_connections"
     })
-    void error_from_running_database_omits_password_and_advice_to_start_it(int error, String fix) {
+    void database_error_message_suggests_specific_fix_and_hides_password(int error, String fix) {
         String url = "jdbc:mysql://h/refunds?password=hidden";
         var failure = new IllegalStateException(new SQLException("rejected at " + url, "HY000", error));
 
@@ -58,7 +58,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void database_user_restricted_to_one_host_gets_its_privileges() throws SQLException {
+    void migration_grants_privileges_to_database_user_with_host_restriction() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         // Matches every IPv4 address, but is a different account from the one for '%'.
         String account = access.user() + "@'%.%'";
@@ -129,7 +129,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void migration_and_pools_wait_for_database_startup() {
+    void startup_retries_when_database_refuses_first_connection() {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         String url = access.url() + "&socketFactory=" + RejectingOnce.class.getName();
         var settings = Map.of("db.url", url, "db.user", access.user(), "db.password", access.password());

@@ -21,7 +21,7 @@ import org.springframework.boot.health.contributor.Status;
 class DatabaseUsersTest {
 
     @Test
-    void migrate_repairs_procedures_and_grants() throws SQLException {
+    void migrate_command_restores_broken_stored_procedures_and_revoked_privileges() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         access.migrate(DatabaseStartup::migrate);
         String successor = access.migrationUser() + "2";

@@ -29,12 +29,12 @@ class DuplicateThresholdTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @Test
-    void refund_is_sent_when_earlier_refund_is_below_default_threshold() {
+    void much_smaller_earlier_refund_is_not_treated_as_duplicate_by_default() {
         assertThat(beginSend(Map.of())).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
-    void lower_threshold_stops_refund_as_possible_duplicate() {
+    void lowering_threshold_flags_refund_as_duplicate_of_much_smaller_one() {
         assertThat(beginSend(Map.of("refunds.duplicate-threshold-percent", "5")))
                 .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }

@@ -55,7 +55,7 @@ class ForwardedHeadersValveTest {
             Forwarded: for=192.0.2.66, For="[2001:db8::1]:4711";proto=https      | 2001:db8:0:0:0:0:0:1
             Forwarded: for=192.0.2.66 + X-Forwarded-For: 203.0.113.9             | 203.0.113.9
             """)
-    void client_address_skips_trusted_proxies(String headers, String sender) {
+    void client_ip_is_read_from_forwarded_header_skipping_trusted_proxies(String headers, String sender) {
         assertThat(call(headers)).contains("from " + sender + " to");
     }
 
@@ -70,7 +70,7 @@ class ForwardedHeadersValveTest {
             Forwarded: for=203.0.113.9;proto=https + Host: refunds.example:9443                | https://refunds.example:9443
             Forwarded: proto=https, for=203.0.113.9 + Host: refunds.example                    | http://refunds.example
             """)
-    void server_address_matches_address_browser_used(String headers, String origin) {
+    void server_url_behind_proxy_matches_url_that_browser_requested(String headers, String origin) {
         assertThat(call(headers + " + Origin: " + origin)).endsWith("to " + origin + "/desk, same origin");
         assertThat(call(headers + " + Origin: https://refunds.example:8443")).endsWith("foreign origin");
     }

@@ -30,7 +30,7 @@ class LoadBalancerIT {
     }
 
     @Test
-    void health_check_may_use_head() {
+    void health_endpoint_accepts_http_head_request() {
         assertThat(RawRequest.call(STACK.applicationManagementUrl(), "HEAD /actuator/health/readiness", "Accept: */*"))
                 .startsWith("HTTP/1.1 200");
     }

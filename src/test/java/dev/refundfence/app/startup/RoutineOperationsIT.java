@@ -94,7 +94,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void temporal_certificate_expires_and_is_renewed() throws Exception {
+    void expired_temporal_certificate_can_be_replaced_without_restart() throws Exception {
         installCertificate("short-lived", Duration.ofSeconds(30));
         awaitLog("certificate for Temporal expires at");
         assertThat(get("/actuator/prometheus")).contains("refund_temporal_certificate_expiring 1.0");
@@ -109,7 +109,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void database_password_is_rotated() throws IOException {
+    void database_password_can_be_rotated_without_restart() throws IOException {
         setPassword("rotated");
         killConnections();
         awaitHealth("/database", "DOWN", "Access denied");
@@ -125,7 +125,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void rotated_provider_secret_is_reported() throws IOException {
+    void health_check_reports_changed_provider_secret_file() throws IOException {
         Files.writeString(secrets.resolve("ledger-secret"), "another-secret-of-at-least-32-bytes");
 
         awaitHealth("/settings", "DOWN", "refunds.providers.ledger.secret");
@@ -139,7 +139,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void rejected_provider_credentials_are_reported() {
+    void health_check_reports_when_provider_rejects_our_credentials() {
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "test", 1)) {
             var controls = new ProviderControls(new Transactions(pool));
             controls.pauseAutomatically(StopReason.CREDENTIALS_REJECTED.word(), "ledger");

@@ -108,7 +108,7 @@ class CredentialSecurityIT {
         "x, X-Nothing, 401 bearer_key_invalid",
         "'', X-Forwarded-For, 403 https_required"
     })
-    void bearer_token_requires_https_and_matching_caller(String typo, String header, String answer) {
+    void bearer_token_works_only_over_https_and_for_its_owners_payments(String typo, String header, String answer) {
         victim.capture("loot-5", 1500, "TWD");
 
         assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
@@ -126,7 +126,7 @@ class CredentialSecurityIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"x", "text/csv"})
-    void accept_header_causes_no_error(String accept) {
+    void openapi_document_is_served_despite_unsupported_accept_header(String accept) {
         assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
                         .get()
                         .uri("/v3/api-docs")
@@ -157,7 +157,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void openapi_document_is_not_rebuilt_per_language() throws IOException {
+    void varying_accept_language_header_does_not_regenerate_openapi_document() throws IOException {
         for (String language : List.of("en-US-aaaaa", "en-US-bbbbb", "fr", "de")) {
             RestClient.create(SharedStack.STACK.applicationUrl())
                     .get()
@@ -172,7 +172,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void local_stack_files_are_private_and_hold_no_admin_credentials() throws IOException {
+    void local_server_folder_is_owner_only_and_contains_no_admin_credentials() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SharedStack.FOLDER)))
                 .isEqualTo("rwx------");
         for (String server : List.of("mysql", "mariadb")) {

@@ -89,7 +89,7 @@ class SignedWorkflowIT {
     }
 
     @Test
-    void unsigned_request_is_rejected_until_it_is_signed() {
+    void request_rejected_as_unsigned_succeeds_when_resent_with_signature() {
         assertRejected(request, "signature_missing");
 
         assertThat(run(signer.sign(request)).state()).isEqualTo("succeeded");

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 class SlotsTest {
 
     @Test
-    void unresponsive_provider_fills_only_its_own_worker_slots() {
+    void concurrent_calls_per_provider_are_capped_by_rate_limit_and_timeouts() {
         // Three seconds to connect, three to read, and the burst.
         assertThat(TemporalConfiguration.maxCallsInFlight(LedgerContract.DEFAULT, 100))
                 .isEqualTo(700);

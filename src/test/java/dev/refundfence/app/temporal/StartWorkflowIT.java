@@ -124,7 +124,7 @@ class StartWorkflowIT {
     }
 
     @Test
-    void encoded_workflow_input_is_rejected_without_using_up_operation_key() {
+    void compressed_workflow_input_is_rejected_and_operation_key_stays_usable() {
         SHOP.capture("encoded", 8_400, "EUR");
         WorkflowClient withCodec = WorkflowClient.newInstance(
                 SHOP.temporal.getWorkflowServiceStubs(),
@@ -145,7 +145,7 @@ class StartWorkflowIT {
 
     @Test
     @Tag("slow")
-    void workflow_on_misspelled_task_queue_is_replaced() {
+    void http_request_replaces_workflow_stuck_on_misspelled_task_queue() {
         assumeRealTemporal();
         SHOP.capture("misspelled", 8_400, "TWD");
         WorkflowStub stuck =
@@ -161,7 +161,7 @@ class StartWorkflowIT {
     }
 
     @Test
-    void workflow_reset_retries_rejected_refund_request() {
+    void resetting_failed_workflow_pays_refund_once_payment_is_registered() {
         assumeRealTemporal();
         WorkflowStub rejected = start(request("registered-late"));
         assertThatThrownBy(() -> resultOf(rejected)).cause().hasFieldOrPropertyWithValue("type", "payment_unknown");

@@ -92,7 +92,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void periodic_check_of_namespace_owner_writes_nothing_to_temporal() {
+    void checking_which_database_owns_temporal_namespace_is_read_only() {
         NamespaceGuard guard = guard(store);
         requests.clear();
 
@@ -103,7 +103,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void workflow_recording_namespace_owner_is_recreated_after_termination() {
+    void terminated_workflow_that_marks_namespace_ownership_is_started_again() {
         record().terminate("by mistake");
 
         guard(store).haltIfNamespaceIsTaken();
@@ -143,7 +143,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void replacement_database_starts_in_recovery_mode() throws InterruptedException {
+    void switching_to_empty_database_starts_recovery_mode() throws InterruptedException {
         completeRefund("paid", "succeeded");
         NamespaceGuard oldInstance = guard(store);
         record().terminate("handed over");
@@ -155,7 +155,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void recovery_mode_stays_off_when_database_has_refunds_temporal_completed() throws InterruptedException {
+    void recovery_mode_stays_off_when_database_agrees_with_temporal_history() throws InterruptedException {
         completeRefund(keyOf(store.closedAsSucceeded().jobId()), "succeeded");
 
         assertThat(new CompletedRefunds(client).findNewest(null)).hasSize(1);
@@ -163,7 +163,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void recovery_mode_starts_once_when_completed_refund_is_missing_from_database() throws InterruptedException {
+    void recovery_mode_starts_when_refund_completed_in_temporal_but_not_in_database() throws InterruptedException {
         String key = keyOf(store.accepted());
         completeRefund(key, "succeeded");
 
@@ -191,7 +191,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void unreadable_workflow_results_are_skipped() throws InterruptedException {
+    void data_loss_check_ignores_unreadable_workflow_results() throws InterruptedException {
         complete(TaskQueues.REFUNDS, "refund/shop/a", "not JSON");
         complete(TaskQueues.REFUNDS, "refund/shop/b", "null");
         complete(TaskQueues.REFUNDS, "refund/shop/c", "{}");

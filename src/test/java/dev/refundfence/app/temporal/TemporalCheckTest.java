@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class TemporalCheckTest {
     @Test
-    void embedded_temporal_passes_check_without_listing_search_attributes() {
+    void startup_check_passes_against_in_memory_temporal_test_server() {
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                     .setChannel(server.getChannel())
@@ -144,7 +144,7 @@ class TemporalCheckTest {
     @ParameterizedTest
     @EnumSource(names = {"PERMISSION_DENIED", "UNIMPLEMENTED"})
     @Tag("service")
-    void temporal_operator_service_is_needed_only_to_add_search_attributes(Status.Code rejection) {
+    void startup_needs_temporal_admin_api_only_if_search_attributes_are_missing(Status.Code rejection) {
         TemporalServer server = TemporalServer.shared();
         assumeFalse(server.isEmbedded(), "needs a real Temporal server");
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()

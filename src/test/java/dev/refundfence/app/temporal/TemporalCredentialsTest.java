@@ -53,7 +53,7 @@ class TemporalCredentialsTest {
     }
 
     @Test
-    void rejects_two_api_keys() {
+    void rejects_api_key_set_in_both_settings_and_environment() {
         assertThatThrownBy(() ->
                         new TemporalCredentials(settings(Map.of("api-key", "one")), Map.of("TEMPORAL_API_KEY", "two")))
                 .hasMessageContaining("set twice");

@@ -128,7 +128,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void temporal_ui_shows_unknown_outcome_and_that_cancel_came_too_late() {
+    void temporal_ui_shows_too_late_to_cancel_after_lost_provider_response() {
         stripe.injectFaults(atStripe("RMA-2"), FakeProvider.Fault.RESPONSE_IS_LOST);
         WorkflowExecution first = startRefund("RMA-2");
         awaitWaitingFor("RMA-2", "provider");
@@ -217,7 +217,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void workflow_reset_retries_rejected_request_started_in_temporal_ui() throws IOException {
+    void failed_workflow_reset_in_temporal_ui_succeeds_once_payment_is_registered() throws IOException {
         String input = Guide.block("start-a-workflow", "{\"caller\": \"shop\", \"operationKey\": \"RMA-102");
         ui.startWorkflow(workflowId("RMA-102"), input);
         ui.open(workflowId("RMA-102")).assertShows("Failed", "This request did not create a refund");

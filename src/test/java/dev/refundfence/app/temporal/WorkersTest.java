@@ -70,7 +70,7 @@ class WorkersTest {
     }
 
     @Test
-    void shutdown_waits_for_send_in_progress() {
+    void shutdown_waits_for_provider_call_in_progress() {
         provider.onNextCall(send -> {
             Waits.await().until(stopping::isShutdown);
             return provider.carryOut(send);

@@ -110,7 +110,7 @@ class NewEndpointTest {
     }
 
     @Test
-    void access_rule_can_refer_to_method_argument() {
+    void authorization_rule_can_depend_on_amount_in_request_body() {
         add(PATH, "payLittle");
 
         assertThat(post(VIEWER, "{\"amount_minor\":9}")).endsWith("paid 9");
@@ -126,7 +126,7 @@ class NewEndpointTest {
             {"amount_minor":0}         | "amount_minor must be greater than 0","code":"body_invalid"
             ''                         | the body must be a JSON object
             """)
-    void body_is_strictly_parsed_without_requiring_idempotency_key(String body, String answer) {
+    void request_body_with_unknown_field_or_invalid_value_is_rejected(String body, String answer) {
         add(PATH, "pay");
 
         assertThat(post(ANN, body)).contains(answer);
@@ -150,7 +150,7 @@ class NewEndpointTest {
     }
 
     @Test
-    void header_cannot_replace_query_parameter() {
+    void header_with_same_name_as_query_parameter_is_ignored() {
         add(PATH, "list");
 
         assertThat(RawRequest.call(url, "GET " + PATH, RawRequest.password(ANN), "Provider: stripe"))

@@ -50,7 +50,7 @@ class RelayTest {
     }
 
     @Test
-    void events_arrive_in_order_without_callers_free_text() {
+    void outgoing_webhooks_arrive_in_order_and_contain_no_personal_data() {
         scene.acceptedAndCancelled("refund-1");
         while (relay.deliverPage()) {}
         assertThat(receiver.arrivals)

@@ -132,7 +132,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void each_webhook_item_goes_to_its_own_account() throws Exception {
+    void adyen_webhook_covering_several_merchant_accounts_updates_each_account() throws Exception {
         String ours = register(10_000);
         String uk = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         shop.register(uk, new Payment.ProviderRef("adyenuk", "ShopUK/test", uk), new Money(10_000, "EUR"));
@@ -185,7 +185,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void refund_event_is_processed_despite_irrelevant_unsigned_item_in_webhook() throws Exception {
+    void unsigned_report_notification_does_not_block_refund_event_in_same_webhook() throws Exception {
         String payment = register(10_000);
         String refund = event(payment, "REFUND", "true", 2_000);
         String report = """
@@ -197,14 +197,14 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void large_ignored_event_is_acknowledged() throws Exception {
+    void large_webhook_of_irrelevant_type_gets_success_response() throws Exception {
         String invoice = "{\"id\":\"evt_large\",\"type\":\"invoice.paid\",\"lines\":\"" + "x".repeat(400_000) + "\"}";
 
         assertThat(post("stripe", SharedStack.STRIPE.signedWebhook(invoice))).isEqualTo(204);
     }
 
     @Test
-    void unsigned_classic_mollie_webhook_is_acknowledged() throws Exception {
+    void mollies_legacy_unsigned_webhook_gets_200() throws Exception {
         var classic = new Webhook(Map.of("content-type", "application/x-www-form-urlencoded"), "id=tr_WDqYK6vllg");
 
         assertThat(post("mollie", classic)).isEqualTo(200);
@@ -231,7 +231,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void payment_cancellation_before_registration_still_blocks_refunds() throws Exception {
+    void payment_cancelled_at_adyen_before_we_registered_it_is_not_refundable() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 10_000)));
 
@@ -247,7 +247,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void expiry_of_uncaptured_remainder_does_not_block_refund() throws Exception {
+    void partly_captured_payment_stays_refundable_after_remaining_authorization_expires() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 4_000)));
         register(payment, 6_000);

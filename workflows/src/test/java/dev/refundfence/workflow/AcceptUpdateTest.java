@@ -26,7 +26,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void workflow_update_returns_before_refund_finishes() throws IOException {
+    void temporal_update_confirms_acceptance_without_waiting_for_refund_to_finish() throws IOException {
         activities.store(Statuses.queued());
 
         assertThat(refund.startWithUpdate(refund.request))
@@ -51,7 +51,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void caller_receives_rejection_before_workflow_fails() {
+    void invalid_request_gets_rejection_from_temporal_update_then_workflow_fails() {
         AcceptResult result = refund.startWithUpdate(RefundRequest.of("shop", refund.key, "pay-1", 1250, "euro"));
 
         assertThat(result.status()).isEqualTo("rejected");
@@ -60,7 +60,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void conflicting_workflow_update_does_not_affect_existing_refund() {
+    void second_request_with_different_amount_is_rejected_and_first_still_succeeds() {
         startQueued();
         activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
 

@@ -103,7 +103,7 @@ class BadInputTest {
     }
 
     @Test
-    void reused_operation_key_fails_the_workflow() {
+    void workflow_fails_if_operation_key_was_used_for_different_refund() {
         activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
         refund.start();
 
@@ -111,7 +111,7 @@ class BadInputTest {
     }
 
     @Test
-    void amount_above_balance_returns_failed_refund() {
+    void refund_above_refundable_balance_completes_workflow_with_failed_result() {
         activities.returnOnce(
                 "accept",
                 new IntakeResult.Rejected(

@@ -57,7 +57,7 @@ class CancelTest {
     }
 
     @Test
-    void refund_is_not_sent_if_cancelled_while_worker_claims_it() {
+    void refund_is_not_sent_if_cancelled_just_as_worker_picks_it_up() {
         activities.during("claim", () -> {
             refund.cancel();
             throw FakeActivities.databaseOutage();
@@ -80,7 +80,7 @@ class CancelTest {
     }
 
     @Test
-    void cancel_does_not_interrupt_a_send() {
+    void refund_still_succeeds_if_cancelled_during_provider_call() {
         activities.during("send", refund::cancel);
         refund.start();
 
@@ -144,7 +144,7 @@ class CancelTest {
     }
 
     @Test
-    void workflow_does_not_continue_as_new_while_cancellation_is_pending() {
+    void pending_cancellation_is_not_lost_when_workflow_history_grows_long() {
         cancelInRecoveryMode();
         refund.makeHistoryLong();
         // A query returns only after the run has handled all earlier signals.

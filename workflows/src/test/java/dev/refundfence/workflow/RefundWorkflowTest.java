@@ -85,7 +85,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void refund_in_review_waits_for_signal() throws IOException {
+    void workflow_waits_during_manual_review_and_finishes_when_signalled() throws IOException {
         activities.returnOnce("send", new CallReport(Verdict.MANUAL_REVIEW, "the amount differs"));
         refund.start();
         refund.awaitSleep();
@@ -125,7 +125,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void workflow_claims_refund_again_after_losing_its_claim() {
+    void workflow_returns_stored_outcome_when_its_own_write_is_rejected_as_stale() {
         activities.during("complete", () -> activities.store(Statuses.closed(RefundState.RETURNED)));
         activities.returnOnce("complete", WriteResult.SUPERSEDED);
         refund.start();
@@ -146,7 +146,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void send_activity_times_out_when_worker_lease_expires() throws IOException {
+    void hanging_provider_call_times_out_and_refund_is_looked_up() throws IOException {
         var response = new CompletableFuture<Void>();
         activities.lease = Duration.ofSeconds(2);
         activities.during("send", () -> {
@@ -190,7 +190,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void workflow_for_already_stored_refund_does_not_accept_it_again() {
+    void workflow_skips_accept_step_if_refund_is_already_in_database() {
         refund.start(refund.options(), new StoredRefundInput("shop", refund.key, "started by the dispatcher"));
 
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");

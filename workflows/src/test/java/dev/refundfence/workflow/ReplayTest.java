@@ -66,7 +66,7 @@ class ReplayTest {
      * contains a cancelled timer, and its replay ends with an eviction.
      */
     @Test
-    void cancelled_timer_logs_no_warning() throws Exception {
+    void replaying_history_with_cancelled_timer_logs_no_warning() throws Exception {
         var log = new ListAppender<ILoggingEvent>();
         var sdk = (Logger) LoggerFactory.getLogger("io.temporal.internal.sync");
         log.start();

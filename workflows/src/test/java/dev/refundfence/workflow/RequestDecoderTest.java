@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestDecoderTest {
 
     @Test
-    void decodes_output_of_default_converter() {
+    void decodes_request_serialized_by_temporals_default_converter() {
         var earlier = new EarlierRefund(500, Instant.parse("2026-05-28T20:26:40.123Z"), "re_0", "old-1", true);
         var payment = new PaymentRequest("stripe", "acct", "pi_1", "acct_7", 9000L, "EUR", List.of(earlier));
         var request = new RefundRequest(
@@ -92,7 +92,7 @@ class RequestDecoderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"binary/encrypted", "binary/plain", "json/protobuf", ""})
-    void rejects_other_encodings(String encoding) {
+    void rejects_payload_that_is_not_plain_json(String encoding) {
         assertThat(rejection(encoding, "{}".getBytes(UTF_8))).contains("must be json/plain", "payload codec");
     }
 
@@ -117,7 +117,7 @@ class RequestDecoderTest {
 
     /** Any other exception would fail the workflow task, which Temporal retries forever. */
     @Test
-    void corrupt_input_throws_only_application_failure() {
+    void corrupt_input_throws_only_exception_type_that_fails_workflow_cleanly() {
         byte[] valid = """
                 {"caller":"shop","amountMinor":1500,"metadata":{"a":"b"},"providerFields":{"a":[1,true]},
                  "payment":{"earlierRefunds":[{"amountMinor":5,"refundedAt":"2026-05-28T20:26:40Z"}]}}""".getBytes(UTF_8);

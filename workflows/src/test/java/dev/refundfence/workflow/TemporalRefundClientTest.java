@@ -74,7 +74,7 @@ class TemporalRefundClientTest {
     }
 
     @Test
-    void ignores_the_callers_data_converter() {
+    void request_works_even_if_temporal_client_has_custom_data_converter() {
         var noJson = WorkflowClientOptions.newBuilder()
                 .setDataConverter(new DefaultDataConverter(new ByteArrayPayloadConverter()))
                 .build();
@@ -108,7 +108,7 @@ class TemporalRefundClientTest {
     }
 
     @Test
-    void retries_request_when_workflow_is_closing() throws Exception {
+    void request_succeeds_even_if_workflow_completes_at_same_moment() throws Exception {
         assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         activities.store(Statuses.succeeded(Statuses.AMOUNT));
         activities.requests.add(refund.request);

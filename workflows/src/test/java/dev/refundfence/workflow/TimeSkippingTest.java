@@ -31,7 +31,7 @@ class TimeSkippingTest {
     }
 
     @Test
-    void workflow_fails_after_a_day_if_refund_is_not_in_database() {
+    void waiting_workflow_fails_at_daily_check_if_refund_vanished_from_database() {
         activities.store(Statuses.inReview());
         refund.start();
         refund.awaitSleep();
@@ -47,7 +47,7 @@ class TimeSkippingTest {
     }
 
     @Test
-    void postponed_cancellation_is_retried_on_a_timer() {
+    void cancellation_blocked_by_recovery_mode_is_retried_after_it_ends() {
         activities.store(Statuses.inReview());
         activities.recoveryMode = true;
         refund.start();

@@ -42,7 +42,7 @@ class WaitTest {
     }
 
     @Test
-    void wait_can_be_shorter_than_a_millisecond() {
+    void workflow_does_not_fail_on_delay_shorter_than_millisecond() {
         activities.returnOnce(
                 "claim", FakeActivities.notClaimed(Statuses.ready(NextAction.SEND, Duration.ofNanos(400_000))));
         refund.start();
@@ -52,7 +52,7 @@ class WaitTest {
     }
 
     @Test
-    void signal_during_a_claim_is_not_lost() {
+    void wake_up_signal_during_claim_activity_is_not_lost() {
         activities.returnOnce("claim", FakeActivities.notClaimed(Statuses.queued()));
         activities.during("claim", refund::wake);
         refund.start();
@@ -61,7 +61,7 @@ class WaitTest {
     }
 
     @Test
-    void signal_during_a_retried_claim_is_not_lost() {
+    void wake_up_signal_is_not_lost_when_claim_activity_is_retried() {
         activities.returnOnce("claim", FakeActivities.notClaimed(Statuses.queued()));
         activities.during("claim", () -> {
             refund.wake();
@@ -73,7 +73,7 @@ class WaitTest {
     }
 
     @Test
-    void signal_just_before_completion_is_not_lost() {
+    void wake_up_signal_just_before_workflow_completes_is_not_lost() {
         // The activity reports a failed refund, but operators have reopened the refund before the run receives that
         // result.
         activities.returnOnce("send", new CallReport(Verdict.FAIL, "declined"));

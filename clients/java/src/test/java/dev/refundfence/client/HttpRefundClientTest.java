@@ -81,7 +81,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void client_keeps_retrying_past_its_timeout_while_waiting_for_outcome() throws IOException {
+    void request_and_wait_retries_even_after_normal_client_timeout() throws IOException {
         clientReceiving("cut", "200 " + DOCUMENT.formatted("\"state\":\"ready\",\"provider_refund_id\":\"re_1\""));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         var impatient = new HttpRefundClient(address, "shop", SECRET, Duration.ZERO, HttpClient.newHttpClient());
@@ -97,7 +97,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void retry_stops_asking_server_to_wait_once_wait_time_expires() throws IOException {
+    void retry_omits_prefer_wait_header_once_wait_time_is_over() throws IOException {
         // The pause before the retry is longer than this wait.
         RefundOutcome result = clientReceiving("cut", "200 {\"operation_key\":\"key\"}")
                 .requestAndWait(REQUEST, Duration.ofMillis(50));
@@ -156,7 +156,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void provider_outage_defers_refund_but_fails_payment_registration() throws IOException {
+    void during_provider_outage_refund_returns_deferred_but_registering_payment_throws() throws IOException {
         String outage = "503 {\"code\":\"provider_unavailable\",\"detail\":\"why\"}";
         RefundClient client = clientReceiving(outage, outage);
 
@@ -167,7 +167,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void unknown_error_code_defers_the_refund() throws IOException {
+    void unknown_error_code_is_returned_as_deferred_result() throws IOException {
         assertThat(clientReceiving("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
                         .request(REQUEST))
                 .isEqualTo(new Acceptance.Deferred("new_rule", "why"));
@@ -179,7 +179,7 @@ class HttpRefundClientTest {
         "paid_another_way, manual_payout, PAID_ANOTHER_WAY",
         "new_state, declined, UNKNOWN"
     })
-    void refund_with_failure_code_is_not_always_in_failed_state(String state, String code, State expected) {
+    void failure_code_in_response_does_not_always_mean_refund_failed(String state, String code, State expected) {
         String json = DOCUMENT.formatted("\"state\":\"" + state + "\",\"failure_code\":\"" + code + "\"");
 
         assertThat(Refund.fromJson(json).state()).isEqualTo(expected);
@@ -193,7 +193,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void validates_input_and_hides_personal_data() {
+    void invalid_arguments_throw_and_to_string_omits_personal_data() {
         assertThatThrownBy(() -> new NewRefund("a key", "pay", REQUEST.amount()))
                 .hasMessageStartingWith("key must be");
         assertThatThrownBy(() -> new NewRefund("key", "pay", new Money(0, "EUR")))

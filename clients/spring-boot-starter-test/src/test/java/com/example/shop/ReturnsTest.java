@@ -24,7 +24,7 @@ class ReturnsTest {
     FakeRefundClient fake;
 
     @Test
-    void return_is_refunded() {
+    void returning_goods_to_shop_pays_one_refund() {
         returns.takeBack("7731");
         relay.drain();
 

@@ -48,15 +48,15 @@ record RefundFenceProperties(
     /**
      * The outbox and its relay.
      *
-     * @param threads How many outbox rows this instance processes concurrently. Set 0 in a process that shares the table but has no
-     *     listeners. The rows are then processed only by other instances or by {@code OutboxRelay.drain}. All processes that share the
-     *     table must use the same caller name.
+     * @param threads How many outbox rows this instance processes concurrently. Set 0 in a process that uses the outbox table but has no
+     *     listeners for refund results. With 0, rows are processed only by other instances, or when your code calls
+     *     {@code OutboxRelay.drain}. All processes that share the table must use the same caller name.
      * @param lease How long an outbox row stays reserved for one instance. After a crash, the row waits this long. Keep it longer than
      *     three times {@code refund-fence.timeout}.
-     * @param watchFor The age at which the starter fetches a finished refund's status for the last time. Until then, it also fetches the
-     *     status whenever it may have missed an update.
-     * @param retention How long to keep the rows of delivered payments, and of succeeded refunds that are no longer watched. The rows of
-     *     other refunds are never deleted.
+     * @param watchFor How long the starter keeps checking whether a finished refund has changed, for example because the bank returned it.
+     *     The starter fetches the refund whenever it may have missed an update, and once more at the end of this period.
+     * @param retention How long to keep the outbox rows of payments that were sent to Refund Fence, and of succeeded refunds that are older
+     *     than {@code watch-for}. The rows of other refunds are never deleted.
      * @param createTable Whether to create the {@code refund_outbox} table at startup.
      */
     record OutboxSettings(

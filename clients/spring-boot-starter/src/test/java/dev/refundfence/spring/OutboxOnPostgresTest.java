@@ -82,7 +82,7 @@ class OutboxOnPostgresTest extends OutboxSuite {
     }
 
     @Test
-    void tenants_must_share_one_outbox_table() {
+    void request_throws_if_tenant_schema_has_its_own_outbox_table() {
         JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
         jdbc.execute("CREATE SCHEMA sharing");
         jdbc.execute("CREATE SCHEMA apart CREATE TABLE refund_outbox (LIKE public.refund_outbox INCLUDING ALL)");

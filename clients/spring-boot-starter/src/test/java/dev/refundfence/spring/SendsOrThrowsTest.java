@@ -147,7 +147,7 @@ class SendsOrThrowsTest {
 
     @ParameterizedTest
     @MethodSource("ways")
-    void refund_is_sent_or_exception_is_thrown_in_every_transaction_setup(Way way) throws IOException {
+    void each_spring_transaction_setup_either_sends_refund_or_throws(Way way) throws IOException {
         List<String> cells = new ArrayList<>();
         for (boolean jpa : List.of(false, true)) {
             for (boolean autoCommit : List.of(true, false)) {

@@ -10,13 +10,13 @@ class TableLocationTest {
     private final TableLocation relays = new TableLocation("shop", "db-1", "jdbc:mysql://db/shop?password=hush");
 
     @Test
-    void outbox_table_is_recognized_after_database_failover() {
+    void table_with_same_login_counts_as_same_table_after_failover() {
         assertThat(new TableLocation("shop", "db-2", relays.login()).isSameTableAs(relays))
                 .isTrue();
     }
 
     @Test
-    void same_name_on_another_server_is_different_table() {
+    void tables_with_same_name_on_unrelated_servers_count_as_different() {
         assertThat(new TableLocation("shop", "db-2", "jdbc:mysql://tenant-b/shop").isSameTableAs(relays))
                 .isFalse();
     }

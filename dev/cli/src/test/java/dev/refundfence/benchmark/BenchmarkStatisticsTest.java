@@ -32,7 +32,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void result_is_formatted_as_median_with_range_or_as_dash() {
+    void samples_print_as_median_and_range_or_dash_if_missing() {
         assertThat(samples(21, 19.04, 20).format(Metric.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
         assertThat(samples(1000).format(Metric.DUPLICATES_PER_THOUSAND_CALLS)).isEqualTo("1,000");
         assertThat(samples(Double.NaN).format(Metric.DUPLICATES_PER_THOUSAND_CALLS))
@@ -40,7 +40,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void compiler_time_counts_only_compiler_threads() {
+    void jit_compiler_cpu_time_excludes_garbage_collector_threads() {
         String rest = " S 1 7 7 0 -1 4194368 900 0 0 0 120 3 50 60 20 0";
 
         assertThat(Cpu.compilerThreadMillis("8 (C2 CompilerThre)" + rest)).isEqualTo(1230);
@@ -54,7 +54,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void temporal_signal_counts_as_billable_action_unless_sent_with_start() {
+    void temporal_signal_is_billed_unless_sent_together_with_workflow_start() {
         HistoryEvent start =
                 event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED).build();
         HistoryEvent.Builder signal = event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED);

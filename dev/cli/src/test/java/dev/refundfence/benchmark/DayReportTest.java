@@ -14,7 +14,7 @@ class DayReportTest {
     private static final String SEND = LimitedStripe.REFUND_ENDPOINT;
 
     @Test
-    void report_counts_throttled_requests_and_non_batch_refunds_separately() {
+    void report_calculates_rate_limit_usage_from_recorded_stripe_calls() {
         List<Call> calls = List.of(
                 new Call(0, READ, "ch_1", 200),
                 new Call(0, READ, "ch_2", 429),

@@ -90,7 +90,7 @@ class StarterRunsIT {
     }
 
     @Test
-    void rejected_requests_start_few_workflow_runs() {
+    void retrying_rejected_request_starts_only_a_few_workflow_runs() {
         List<String> keys = List.of("currency", "provider", "unregistered");
         NewPayment inEuros = shop.capture("currency");
         NewPayment atStripe = shop.capture("provider");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DatabaseServerTest {
     @Test
-    void application_has_no_privileges_until_granted() throws SQLException {
+    void application_user_cannot_read_table_until_granted_access() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         String table = schema(access) + ".t";
         run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (id BIGINT PRIMARY KEY)");
@@ -46,7 +46,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void sessions_run_in_utc_and_count_matched_rows() throws SQLException {
+    void connections_use_utc_and_updates_return_matched_row_count() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         try (Connection connection =
                         DriverManager.getConnection(access.url(), access.migrationUser(), access.migrationPassword());
@@ -83,7 +83,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void data_folder_survives_restart_and_cannot_be_shared(@TempDir Path folder) throws SQLException {
+    void data_survives_restart_and_second_server_cannot_use_same_folder(@TempDir Path folder) throws SQLException {
         try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = first.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");

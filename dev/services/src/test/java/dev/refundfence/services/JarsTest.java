@@ -31,7 +31,7 @@ class JarsTest {
     }
 
     @Test
-    void unpacks_each_build_once_and_keeps_last_two() throws Exception {
+    void jar_is_unpacked_once_and_only_two_newest_builds_are_kept() throws Exception {
         Path first = unpacked(1);
         assertThat(first).hasSameBinaryContentAs(jar);
         assertThat(Jars.unpack(jar, folder)).isEqualTo(first);

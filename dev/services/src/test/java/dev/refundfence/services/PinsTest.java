@@ -51,7 +51,7 @@ class PinsTest {
     }
 
     @Test
-    void maven_is_strict_and_versions_are_pinned() {
+    void maven_verifies_checksums_and_uses_only_fixed_versions() {
         assertThat(lines(".mvn/maven.config")).contains("--strict-checksums");
         Stream<String> modules = lines("pom.xml").stream()
                 .filter(line -> line.contains("<module>"))

@@ -19,7 +19,7 @@ class ServerSourceTest {
     }
 
     @Test
-    void environment_variable_selects_where_servers_are_obtained() {
+    void setting_selects_server_sources_such_as_docker_or_conda_forge() {
         assertThat(ServerSource.parse("")).containsExactly(ServerSource.values());
         assertThat(ServerSource.parse("conda-forge, docker"))
                 .containsExactly(ServerSource.CONDA_FORGE, ServerSource.DOCKER);

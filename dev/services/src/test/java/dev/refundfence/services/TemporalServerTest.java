@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class TemporalServerTest {
     @Test
-    void shared_server_has_search_attributes() {
+    void test_server_has_our_custom_search_attributes_registered() {
         assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         TemporalServer server = TemporalServer.shared();
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()

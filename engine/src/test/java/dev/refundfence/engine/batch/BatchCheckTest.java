@@ -80,7 +80,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void preview_accounts_for_earlier_lines_without_registering_payments() {
+    void preview_subtracts_earlier_csv_lines_from_refundable_balance() {
         String refunded = shop.store.payment();
         shop.store.accepted(refunded);
 
@@ -116,7 +116,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void preview_accounts_for_same_payments_lines_in_earlier_chunks() {
+    void preview_subtracts_refund_of_same_payment_500_csv_lines_earlier() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(500));
         lines.add(line("rest", "order-1", null));
         lines.add(carrying("other-name", "order-0", "debit-2", 100L));
@@ -159,7 +159,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void unreadable_payment_rejects_only_its_own_line() {
+    void failure_to_fetch_one_payment_rejects_only_that_csv_line() {
         failReadsOf("debit-2"::equals);
         long id = shop.upload(ANN, linesForAll(3));
         shop.checkUploads();
@@ -174,7 +174,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void provider_outage_rejects_at_most_ten_batch_lines() {
+    void preview_stops_after_ten_csv_lines_during_provider_outage() {
         failReadsOf(any -> true);
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -186,7 +186,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void more_than_ten_unreadable_payments_are_rejected_if_provider_is_up() {
+    void preview_finishes_despite_many_failed_fetches_if_provider_is_up() {
         failReadsOf(id -> !id.equals("debit-11"));
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -198,7 +198,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void outage_rejects_at_most_ten_lines_even_if_others_pass() {
+    void preview_stops_after_ten_failed_payment_fetches_even_if_not_adjacent() {
         failReadsOf(any -> true);
         List<BatchLine.Request> lines = new ArrayList<>();
         for (BatchLine.Request forAll : linesForAll(12)) {
@@ -240,7 +240,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void confirming_duplicate_warning_does_not_cover_replacement_of_cancelled_refund() {
+    void batch_refund_needs_review_if_dashboard_refund_replaces_cancelled_one() {
         String payment = shop.store.payment();
         long confirmed = shop.store.accepted(payment);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
@@ -256,7 +256,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void confirming_duplicate_warning_does_not_cover_replacement_of_failed_refund() {
+    void batch_refund_needs_review_if_dashboard_refund_replaces_failed_one() {
         String payment = shop.store.payment();
         String confirmed = Reports.dashboardRefund(shop.store, payment, 1_500);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
@@ -275,7 +275,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void corrected_file_skips_cancelled_line_refunded_manually() {
+    void reuploading_cancelled_batch_skips_customer_since_refunded_in_dashboard() {
         String payment = shop.store.payment();
         shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");
         shop.runAndSend();
@@ -289,7 +289,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void corrected_file_skips_rejected_line_refunded_manually() {
+    void corrected_csv_skips_customer_since_refunded_in_dashboard() {
         long first =
                 shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
         shop.start(first, CALLER);
@@ -370,7 +370,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void caller_batch_above_approval_limit_needs_approval() {
+    void large_batch_from_calling_service_needs_operator_approval() {
         shop.approvalAbove = Map.of("EUR", 5_000L);
         long id = shop.checked(
                 CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
@@ -397,7 +397,7 @@ class BatchCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void line_refunded_manually_in_parts_needs_review(boolean isRegistered) {
+    void batch_refund_needs_review_if_dashboard_refunds_total_same_amount(boolean isRegistered) {
         if (isRegistered) {
             shop.store.paymentIntake.register(new Payment(
                     SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
@@ -429,7 +429,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void rejects_full_refund_while_another_batch_reserves_part() {
+    void full_refund_is_rejected_while_another_batch_has_partial_refund_queued() {
         long wrong = shop.approved(List.of(carrying("wrong", "order-1", "debit-1", 450L)));
         shop.runWithoutSends();
 
@@ -499,7 +499,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void rejects_line_if_balance_or_payment_changed() {
+    void csv_line_is_rejected_if_payment_changed_after_batch_approval() {
         String shrunk = shop.store.payment();
         String moved = shop.store.payment();
         long id = shop.approved(List.of(line("rest", shrunk, null), line("moved", moved, 100L)));
@@ -517,7 +517,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void webhooks_received_before_csv_registers_payment_still_count() {
+    void dashboard_refund_before_csv_upload_sends_batch_refund_to_review() {
         refundInDashboard("debit-1", 1_500);
         long id = shop.approved(tickets(2));
 

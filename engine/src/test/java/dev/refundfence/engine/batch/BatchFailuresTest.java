@@ -104,7 +104,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void resumed_batch_pauses_again_after_failures_double() {
+    void resumed_batch_pauses_again_when_decline_count_more_than_doubles() {
         long id = shop.approved(tickets(35));
         send(1, 10, DECLINED);
         assertThat(shop.batch(id))

@@ -43,7 +43,7 @@ class BatchProviderKindsTest {
     // As at Adyen.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void adding_funds_retries_declined_refund_unless_batch_is_cancelled(boolean isCancelled) {
+    void topping_up_provider_account_retries_declined_refund_unless_batch_was_cancelled(boolean isCancelled) {
         shop.sendTo(shop.provider, BatchFixture.CONTRACT.with(LookupPromise.NONE));
         long id = shop.approved(tickets(1));
         answerNext(new ProviderOutcome.Pending("pr-1", "received"));
@@ -63,7 +63,7 @@ class BatchProviderKindsTest {
 
     // As at Mollie.
     @Test
-    void refund_queued_at_provider_is_not_shown_as_cancelled() {
+    void cancelling_batch_does_not_cancel_refund_pending_at_provider() {
         long id = shop.approved(tickets(2));
         shop.runWithoutSends();
         var queued = new ArrayList<SendRequest>();
@@ -83,7 +83,7 @@ class BatchProviderKindsTest {
     }
 
     @Test
-    void later_capture_does_not_raise_approved_full_refund() {
+    void full_refund_keeps_approved_amount_when_more_is_captured_later() {
         var dashboard = new DashboardProvider(ACCOUNT);
         shop.sendTo(dashboard);
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);

@@ -103,7 +103,7 @@ class BatchReadsTest {
 
     @Test
     @Timeout(60)
-    void reads_payments_concurrently_with_one_request_each() {
+    void preview_fetches_payments_in_parallel_and_each_only_once() {
         askProvider();
         shop.requests = Thread::startVirtualThread;
         var allAreOpen = new Phaser(3);
@@ -155,7 +155,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void preview_applies_provider_refund_limit(boolean isRegistered) {
+    void preview_rejects_amount_above_what_provider_says_is_refundable(boolean isRegistered) {
         askProvider();
         refundLimit = euros(5_500);
         isTotalSure = false;
@@ -184,7 +184,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void batch_line_is_undecided_while_pending_refund_uses_its_balance(boolean isRegistered) {
+    void preview_reports_balance_reserved_if_pending_refund_leaves_too_little(boolean isRegistered) {
         askProvider();
         provider.make(null, 6_000).status = ReportedRefund.Status.PENDING;
         isTotalSure = false;
@@ -199,7 +199,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void silently_failed_refund_does_not_count_as_refunded() {
+    void preview_notices_dashboard_refund_that_failed_without_webhook() {
         askProvider();
         register(ACCOUNT, 10_000);
         DashboardProvider.Refund byHand = provider.make(null, 10_000);
@@ -216,7 +216,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void skipped_batch_line_needs_attention_if_dashboard_refund_later_fails() {
+    void customer_skipped_as_already_refunded_is_flagged_if_that_refund_fails() {
         askProvider();
         register(ACCOUNT, 10_000);
         DashboardProvider.Refund byHand = provider.make(null, 10_000);
@@ -248,7 +248,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void full_refund_excludes_lost_dispute() {
+    void full_refund_amount_is_reduced_by_chargeback() {
         askProvider();
         isTotalSure = false;
         disputes.add(new Dispute("dp", List.of("debit-1"), Dispute.Status.LOST, euros(4_000), null));
@@ -277,7 +277,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void preview_rejects_capture_that_provider_does_not_confirm() {
+    void preview_rejects_csv_line_that_overstates_captured_amount() {
         askProvider();
         captured = 4_500;
 

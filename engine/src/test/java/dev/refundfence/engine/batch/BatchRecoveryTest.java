@@ -93,7 +93,7 @@ class BatchRecoveryTest {
     }
 
     @Test
-    void reuploading_lost_file_records_its_sent_refunds() {
+    void reuploading_csv_after_data_loss_marks_already_sent_refund_as_paid() {
         String payment = shop.store.payment();
         reportLostSend(payment);
         long id = shop.checked(ANN, List.of(line("k-1", payment, 6_000L)));

@@ -98,7 +98,7 @@ class BatchRunTest {
     }
 
     @Test
-    void batch_queues_only_as_many_refunds_as_four_seconds_allow() {
+    void batch_queues_only_refunds_that_can_be_sent_within_four_seconds() {
         long id = approvedAndPastItsTrial(tickets(40));
         limitTo(4);
 
@@ -112,7 +112,7 @@ class BatchRunTest {
     }
 
     @Test
-    void same_key_in_batch_and_api_identifies_one_full_refund() {
+    void full_refund_requested_by_batch_and_api_is_sent_once() {
         String payment = shop.store.payment();
         shop.approved(List.of(line("rest", payment, null)));
         shop.runAndSend();
@@ -194,7 +194,7 @@ class BatchRunTest {
     }
 
     @Test
-    void full_queue_does_not_block_other_providers() {
+    void full_queue_for_one_provider_does_not_block_other_providers() {
         String payment = shop.store.payment();
         var lines = new ArrayList<>(tickets(21));
         lines.add(line("elsewhere", payment, 1_500L));
@@ -254,7 +254,7 @@ class BatchRunTest {
     }
 
     @Test
-    void batch_keeps_cancelling_until_all_its_refunds_are_finished() {
+    void cancelled_batch_ends_only_after_its_refunds_in_flight_finish() {
         long id = shop.approved(tickets(12));
         shop.runWithoutSends();
         ClaimResult willBePaid = shop.store.claim(shop.job("k-1"));

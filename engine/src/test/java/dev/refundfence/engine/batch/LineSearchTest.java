@@ -51,7 +51,7 @@ class LineSearchTest {
     private final PersonalDataEraser content = new PersonalDataEraser(fixture.store.transactions, Duration.ZERO);
 
     @Test
-    void finds_unsubmitted_batch_line_by_any_identifier() {
+    void finds_waiting_csv_line_by_order_number_email_or_id() {
         started(JANE, JOHN);
 
         assertThat(List.of("#1001", "1001", "jane.doe@EXAMPLE.com", "jane", "K-1", "order-1", "Debit-1"))
@@ -104,7 +104,7 @@ class LineSearchTest {
     }
 
     @Test
-    void replaced_line_links_to_corrected_file() {
+    void search_result_from_cancelled_csv_links_to_corrected_csv() {
         long wrong = started(JANE);
         fixture.batches.cancel(wrong, ANN, "wrong amount");
         long corrected = started(line(1, 150, "", ""));
@@ -164,7 +164,7 @@ class LineSearchTest {
     }
 
     @Test
-    void line_ignores_other_customers_refund_with_same_key() {
+    void csv_line_reusing_another_customers_key_shows_as_rejected() {
         started(JANE);
         fixture.runAndSend();
         var sameKey = new BatchLine.Parsed(2, JOHN.cells(), carrying("k-1", "order-2", "debit-2", 1_500L));

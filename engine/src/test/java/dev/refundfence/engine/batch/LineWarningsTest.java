@@ -46,7 +46,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @EnumSource(LineWarning.class)
-    void each_warning_is_confirmed_separately(LineWarning confirmed) {
+    void confirming_one_kind_of_warning_does_not_confirm_other_kinds(LineWarning confirmed) {
         String paidInDashboard = shop.store.payment();
         refundInDashboard(paidInDashboard, "by-support", 2_000);
         String rejected = shop.store.payment();
@@ -74,7 +74,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void refunds_for_different_support_tickets_need_no_confirmation() {
+    void equal_refunds_for_different_items_of_one_payment_are_both_paid() {
         String payment = shop.store.payment();
         var numbered = new ExportFacts(true, null, false);
 
@@ -86,7 +86,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void batch_line_without_duplicate_warning_is_still_checked_for_duplicates() {
+    void dashboard_refunds_before_and_after_preview_add_up_to_possible_duplicate() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "before-the-check", 800);
         long id = shop.checked(ANN, List.of(line("a", payment, 2_000L)));
@@ -120,7 +120,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void batch_lines_confirmed_in_new_preview_are_refunded_without_review() {
+    void skipped_csv_lines_are_refunded_once_operator_confirms_their_warnings() {
         long first = shop.approved(List.of(attempt("a"), attempt("b"), line("rest", "order-1", null)));
         shop.runAndSend();
         assertThat(shop.lines(first))
@@ -137,7 +137,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirmed_batch_line_is_sent_despite_earlier_refund_shown_in_preview(boolean byOperator) {
+    void batch_refund_is_sent_once_its_duplicate_warning_is_confirmed(boolean byOperator) {
         String payment = shop.store.payment();
         refundInDashboard(payment, "part", 2_000);
         long id = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
@@ -182,7 +182,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void later_dashboard_refund_blocks_batch_line_despite_confirmed_warning() {
+    void new_dashboard_refund_blocks_batch_refund_after_operator_confirmed_earlier_warning() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "shown", 3_000);
         long id = shop.checked(ANN, List.of(line("a", payment, 3_000L)));
@@ -197,7 +197,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirming_duplicate_warning_covers_only_amount_refunded_before_preview(boolean hasMore) {
+    void confirmed_duplicate_warning_does_not_apply_to_refunds_made_after_preview(boolean hasMore) {
         var dashboard = new DashboardProvider(ACCOUNT) {
             @Override
             public ProviderContract contract() {

@@ -66,7 +66,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void request_with_alternative_payment_id_returns_existing_batch_refund() {
+    void repeating_batch_refund_under_payments_second_id_does_not_pay_again() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -106,7 +106,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void past_refunds_and_chargeback_under_either_id_reduce_same_balance() {
+    void refunds_and_chargebacks_under_payments_two_ids_reduce_one_balance() {
         payFromFile("debit-1", "debit-1");
         var voucher = new EarlierRefund(1_000, null, null, null, true);
         var at = new ValidPaymentRequest.ProviderRef(LEDGER, null, "debit-1");
@@ -123,7 +123,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void refunds_are_listed_under_the_second_id() {
+    void searching_by_payments_second_id_finds_all_its_refunds() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
         request("small", "order-1", 500);
@@ -159,7 +159,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void another_caller_cannot_add_an_id() {
+    void caller_cannot_add_second_id_to_another_callers_payment() {
         payFromFile("debit-1", "debit-1");
         var at = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
 
@@ -169,7 +169,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void correcting_payment_by_its_second_id_changes_only_amount() {
+    void second_payment_id_can_correct_amount_but_not_provider_reference() {
         register("debit-1", "debit-1", 10_000);
         register("order-1", "debit-1", 10_000);
 
@@ -206,7 +206,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void approved_batch_line_uses_payment_that_shop_registers_later() {
+    void batch_refund_is_paid_if_payment_gets_second_id_after_approval() {
         shop.approved(List.of(carrying("ticket", "debit-1", "debit-1", 3_000L)));
         register("order-1", "debit-1", 10_000);
 
@@ -217,7 +217,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void batch_line_stays_cancelled_when_shop_registers_another_payment_id() {
+    void cancelled_refund_cannot_be_uploaded_again_under_payments_second_id() {
         var keys = new OperationKeyGenerator("Late show");
         String key = keys.keyOf(LEDGER, "debit-1", null).value();
         shop.approved(List.of(carrying(key, "debit-1", "debit-1", 3_000L)));
@@ -240,7 +240,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void only_first_registration_can_lower_payment_amount_given_in_csv() {
+    void caller_can_lower_captured_amount_imported_from_csv_only_once() {
         payFromFile("order-1", "debit-1");
 
         register("order-1", "debit-1", 4_500);
@@ -250,7 +250,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void unrefunded_remainder_needs_attention_if_csv_understated_payment_amount() {
+    void batch_is_flagged_if_full_refund_used_too_low_captured_amount() {
         shop.approved(List.of(carrying("ticket", "order-1", "debit-1", null)));
         shop.runAndSend();
 
@@ -307,7 +307,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void refunded_payment_keeps_provider_id_and_currency() {
+    void provider_id_and_currency_of_refunded_payment_cannot_be_changed() {
         payFromFile("order-1", "debit-9");
 
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(CONFLICT);
@@ -316,7 +316,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void leading_hash_sign_is_ignored_only_if_payment_id_is_unknown() {
+    void payment_id_with_leading_hash_falls_back_to_id_without_it() {
         register("1001", "debit-1", 10_000);
         register("1002", "debit-2", 10_000);
         register("#1002", "debit-3", 10_000);
@@ -331,7 +331,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void id_with_and_without_hash_prefix_refunds_once() {
+    void payment_listed_with_and_without_leading_hash_is_refunded_once() {
         register("1001", "debit-1", 10_000);
         var keys = new OperationKeyGenerator("Late show");
         shop.approved(List.of(line(keys.keyOf("", "#1001", null).value(), "#1001", 1_000L)));

@@ -23,7 +23,7 @@ class PendingUploadsTest {
     private final byte[] content = new byte[600_000];
 
     @Test
-    void only_uploader_can_retrieve_complete_file() throws IOException {
+    void file_is_readable_only_by_its_uploader_and_only_if_complete() throws IOException {
         new Random(1).nextBytes(content);
         String id = keep("ann");
         var copy = new ByteArrayOutputStream();

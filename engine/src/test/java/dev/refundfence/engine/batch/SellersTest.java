@@ -105,7 +105,7 @@ class SellersTest {
     }
 
     @Test
-    void rejects_seller_if_provider_has_no_sellers() {
+    void payment_with_seller_is_rejected_if_provider_lacks_marketplace_support() {
         var withoutSellers = new Registrations(store.transactions, fixture.provider.alone());
 
         assertThat(rejection(withoutSellers.register(payment(1, CLUB))))
@@ -144,7 +144,7 @@ class SellersTest {
     }
 
     @Test
-    void approval_applies_only_to_the_seller_that_was_approved() {
+    void changing_payments_seller_invalidates_refund_approval() {
         ask(1, null);
         var refund = store.rows.job(job(1));
         String without = Holds.approvalDigest(refund, store.rows.paymentOf(job(1)));
@@ -168,7 +168,7 @@ class SellersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"disconnects", "has its refunds queued", "has its refunds rejected"})
-    void failing_seller_does_not_block_other_batch_lines(String trouble) {
+    void problem_with_one_seller_does_not_block_other_sellers_refunds(String trouble) {
         long batch = fixture.approved(lines());
         switch (trouble) {
             case "disconnects" -> stripe.disconnect(CLUB);
@@ -269,7 +269,7 @@ class SellersTest {
     }
 
     @Test
-    void request_can_reuse_its_key_after_seller_balance_was_unavailable() {
+    void request_rejected_while_seller_was_disconnected_succeeds_after_reconnecting() {
         registrations.register(payment(1, CLUB));
         stripe.disconnect(CLUB);
         assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.PROVIDER_UNAVAILABLE);
@@ -279,7 +279,7 @@ class SellersTest {
     }
 
     @Test
-    void full_refund_waits_up_to_one_day_if_provider_total_is_incomplete() {
+    void full_refund_is_blocked_for_a_day_if_stripe_omits_our_earlier_refund() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.hideAmountRefunded("pi_1");
@@ -296,7 +296,7 @@ class SellersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"was disputed", "is partly captured", "lists its released rest", "is ordinary"})
-    void full_refund_waits_while_providers_refund_list_and_total_disagree(String charge) {
+    void full_refund_is_blocked_while_stripes_refund_list_and_total_disagree(String charge) {
         switch (charge) {
             case "was disputed" -> stripe.dispute("pi_1", "won");
             case "is partly captured" -> stripe.captureFirstPart("pi_1", 10_000, 14_000, "EUR");
@@ -318,7 +318,7 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"23, true", "25, false"})
-    void full_refund_of_unregistered_payment_waits_at_most_one_day(int hours, boolean isUndecided) {
+    void refund_missing_from_stripes_total_blocks_full_refund_for_one_day(int hours, boolean isUndecided) {
         stripe.capture("pi_1", 10_000, "EUR");
         stripe.refundByOtherSystemAgo("pi_1", 500, Duration.ofDays(3));
         stripe.refundByOtherSystemAgo("pi_1", 2_500, Duration.ofHours(hours));
@@ -335,7 +335,7 @@ class SellersTest {
     }
 
     @Test
-    void full_refund_waits_if_providers_total_omits_dashboard_refund() {
+    void full_refund_is_blocked_if_stripes_refunded_total_omits_dashboard_refund() {
         registrations.register(payment(1, CLUB));
         stripe.refundInDashboard("pi_1", 2_500);
         stripe.hideAmountRefunded("pi_1");
@@ -408,7 +408,7 @@ class SellersTest {
     }
 
     @Test
-    void webhook_without_details_triggers_lookup_only_if_seller_matches() {
+    void webhook_triggers_refund_lookup_only_if_it_names_right_seller() {
         ask(1, CLUB);
         fixture.runAndSend();
         String refund = stripe.refundIds("pi_1").getFirst();

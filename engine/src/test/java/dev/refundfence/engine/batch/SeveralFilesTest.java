@@ -38,7 +38,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void resumed_batch_skips_line_that_corrected_csv_also_contains() {
+    void resumed_batch_skips_refund_that_newer_csv_also_contains() {
         long wrong = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.pause(wrong, ANN);
         long right = shop.approved(List.of(ticket("k-1", 450L)));
@@ -55,7 +55,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void batch_line_needs_attention_if_batch_replacing_it_is_cancelled() {
+    void refund_left_to_newer_batch_is_flagged_if_that_batch_is_cancelled() {
         long right = shop.approved(tickets(1));
         long second = shop.approved(tickets(2));
         shop.batches.cancel(second, ANN, "the first batch pays them");
@@ -72,7 +72,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void unpaid_line_still_needs_attention_if_another_payment_reuses_its_key() {
+    void unpaid_refund_stays_flagged_if_another_payment_reuses_its_key() {
         long first = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.cancel(first, ANN, "too early");
 
@@ -83,7 +83,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelling_batch_line_also_cancels_it_in_previewed_batch() {
+    void cancelling_refund_in_one_batch_also_stops_it_in_unstarted_batch() {
         var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
@@ -100,7 +100,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void failed_refund_is_no_longer_owed_once_its_retry_is_cancelled() {
+    void cancelling_retry_of_failed_refund_marks_original_as_not_owed() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -116,7 +116,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void unpaid_lines_need_attention_until_their_new_batch_starts() {
+    void unpaid_refunds_stay_flagged_until_batch_that_retries_them_starts() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(3));
 
         long again = shop.checkedAgain(id, ANN);
@@ -131,7 +131,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void repeated_preview_keeps_lines_from_cancelled_batch() {
+    void refund_is_paid_even_if_another_batch_containing_it_was_cancelled() {
         long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
         shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
 
@@ -157,7 +157,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelled_line_does_not_increase_full_refund() {
+    void cancelled_partial_refund_is_not_paid_through_full_refund_of_same_payment() {
         long id = shop.checked(ANN, List.of(ticket("k-1", 3_000L), ticket("k-2", null)));
         withdrawals.cancel(key("k-1"));
 

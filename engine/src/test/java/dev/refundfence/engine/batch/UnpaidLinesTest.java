@@ -65,7 +65,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void retry_of_refund_gets_same_key_in_every_batch() {
+    void refund_retried_by_several_batches_is_paid_once() {
         long original = shop.cancelledWithItsFirstLinesQueued(tickets(1));
 
         for (long id : List.of(shop.checked(ANN, tickets(1)), shop.checkedAgain(original, ANN))) {
@@ -83,7 +83,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void failed_retry_can_be_retried_even_if_its_key_is_long() {
+    void second_retry_of_refund_with_long_key_gets_valid_new_key() {
         String longKey = "k".repeat(120);
         long id = shop.cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
         long second = shop.checkedAgain(id, ANN);
@@ -112,7 +112,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void underpaid_customer_needs_attention_even_if_marked_handled_earlier() {
+    void corrected_csv_flags_customer_whom_first_csv_refunded_too_little() {
         long wrong = shop.approved(ticketsOf(450, 12));
         shop.runWithoutSends();
         shop.finish(shop.store.claim(shop.job("k-1")));
@@ -134,7 +134,7 @@ class UnpaidLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void batch_line_needs_confirmation_if_its_key_was_rejected_before(boolean byOperator) {
+    void previously_rejected_refund_is_paid_only_after_operator_confirms_warning(boolean byOperator) {
         String payment = shop.store.payment();
         shop.store.refundIntake.accept(
                 StoreFixture.request("a", payment, new Money(byOperator ? 1_500 : 20_000, "EUR")));
@@ -164,7 +164,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void corrected_csv_resolves_unpaid_lines_unless_refunded_amount_differs() {
+    void after_corrected_csv_only_underpaid_customer_is_still_flagged() {
         long wrong = shop.approved(
                 List.of(carrying("a", "order-1", "debit-1", 450L), carrying("b", "order-2", "debit-2", 45_000L)));
         shop.runAndSend();
@@ -180,7 +180,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void running_batch_needs_attention_again_when_another_refund_fails() {
+    void batch_marked_as_handled_is_flagged_again_when_another_refund_fails() {
         long id = shop.approved(
                 List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
@@ -221,7 +221,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void underpaid_customer_stays_listed_as_unpaid_and_receives_remainder() {
+    void retrying_batch_refunds_remainder_to_underpaid_customer() {
         String key = new OperationKeyGenerator("festival")
                 .keyOf(LEDGER, "debit-1", null)
                 .value();
@@ -245,7 +245,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void outdated_csv_cannot_refund_line_that_corrected_csv_contains() {
+    void retrying_old_batch_omits_refunds_that_corrected_csv_contains() {
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(carrying("a", "order-1", "debit-1", 4_500L)));
 
         long corrected = shop.approved(List.of(line("a", "order-1", 450L)));
@@ -259,7 +259,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void batch_cannot_be_marked_handled_if_another_refund_failed_meanwhile() {
+    void operator_cannot_dismiss_batch_failures_if_another_refund_failed_meanwhile() {
         long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -270,7 +270,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void batch_that_skipped_existing_refund_shows_its_later_failure() {
+    void failure_of_refund_listed_in_two_batches_flags_newer_batch() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         long newer = shop.approved(List.of(line("k-1", "order-1", 1_500L), line("b", "no-such-order", 100L)));
@@ -287,7 +287,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void unpaid_lines_need_attention_again_if_their_retry_is_cancelled() {
+    void unpaid_refunds_stay_flagged_if_batch_retrying_them_is_cancelled() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(2));
 
         shop.batches.cancel(shop.checkedAgain(id, ANN), BOB, "one line looks odd");
@@ -299,7 +299,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void uploader_cannot_approve_own_lines_after_colleague_retries_them() {
+    void uploader_cannot_approve_own_csv_even_after_colleague_resubmits_it() {
         long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), BOB);
 
         assertThat(shop.start(again, ANN)).hasFieldOrPropertyWithValue("reason", Batches.RejectionReason.OWN_BATCH);
@@ -307,7 +307,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void only_reviewer_can_retry_batch_and_only_after_all_lines_are_submitted() {
+    void retrying_batch_is_rejected_without_reviewer_role_or_while_running() {
         long id = shop.approved(tickets(1));
 
         assertThat(List.of(
@@ -339,7 +339,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void earlier_refund_that_preview_missed_still_blocks_batch_line() {
+    void dashboard_refund_missed_by_preview_still_blocks_batch_refund() {
         long wrong = shop.approved(tickets(1));
         shop.batches.cancel(wrong, ANN, "wrong file");
         shop.runWithoutSends();

@@ -89,7 +89,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void batch_line_is_not_refunded_if_only_its_key_was_cancelled() {
+    void batch_skips_refund_whose_operation_key_was_cancelled() {
         long id = shop.approved(tickets(2));
 
         // As if the process had died before it marked the line.
@@ -165,7 +165,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void cancel_reports_that_retry_was_already_refunded() {
+    void cancelling_by_original_key_is_too_late_once_retry_has_paid() {
         shop.start(shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN), BOB);
         shop.runAndSend();
 

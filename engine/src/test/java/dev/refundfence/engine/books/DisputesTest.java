@@ -74,7 +74,7 @@ class DisputesTest {
         "lost:a:30:3 lost:a:70:2 register, AWAITED",
         "lost:a:30:2 lost:a:30:3 register, NOT_NEEDED"
     })
-    void conflicting_chargeback_amounts_are_checked_once_payment_is_registered(
+    void conflicting_chargeback_amounts_require_fetching_payment_from_provider(
             String steps, PaymentBooks.ReadState read) {
         String id = UUID.randomUUID().toString();
 
@@ -101,7 +101,7 @@ class DisputesTest {
 
     /** Uses the application's transaction retries, because the two reports have no common row to lock and may deadlock. */
     @Test
-    void concurrent_dispute_webhook_without_payment_id_is_applied() {
+    void chargeback_without_payment_id_lowers_balance_when_dispute_opens_concurrently() {
         try (HikariDataSource two = Databases.pool(store.login(), "two", 2)) {
             Transactions retrying = new Transactions(two);
             for (int round = 0; round < 10; round++) {

@@ -35,7 +35,7 @@ class OutflowsTest {
     }
 
     @Test
-    void external_refund_lowers_balance_once_until_reversed() {
+    void dashboard_refund_lowers_balance_once_and_restores_it_on_failure() {
         reportVerified(Status.SUCCEEDED, new Money(3_000, "EUR"));
         reportVerified(Status.SUCCEEDED, new Money(3_000, "EUR"));
 
@@ -53,7 +53,7 @@ class OutflowsTest {
     }
 
     @Test
-    void excess_over_captured_amount_clears_when_refund_is_cancelled() {
+    void payment_is_no_longer_over_refunded_after_queued_refund_is_cancelled() {
         long job = store.accepted(payment);
 
         reportUnverified(new Money(9_000, "EUR"));
@@ -91,7 +91,7 @@ class OutflowsTest {
     }
 
     @Test
-    void refunding_more_than_captured_alerts_operator_once_confirmed() {
+    void operator_is_alerted_when_provider_confirms_refund_above_captured_amount() {
         Money tooMuch = new Money(10_001, "EUR");
         reportUnverified(tooMuch);
         assertThat(store.rows.openCases(payment)).isEmpty();

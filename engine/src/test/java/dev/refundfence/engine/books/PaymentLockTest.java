@@ -39,7 +39,7 @@ class PaymentLockTest {
     }
 
     @Test
-    void claim_locks_payment_before_refund() {
+    void claiming_refund_locks_payment_row_before_refund_row() {
         long job = store.accepted();
         CompletableFuture<ClaimResult> claim = store.transactions.write(sql -> {
             lockPaymentOf(sql, job);
@@ -55,7 +55,7 @@ class PaymentLockTest {
     }
 
     @Test
-    void late_response_locks_payment_before_refund() {
+    void storing_late_provider_response_locks_payment_row_before_refund_row() {
         Fence late = store.newStartedSend();
         store.takeOver(late);
         var stored = store.transactions.write(sql -> {

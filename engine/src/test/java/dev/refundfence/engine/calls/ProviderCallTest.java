@@ -67,7 +67,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void refund_missing_from_database_still_reduces_balance_when_provider_responds() {
+    void paid_refund_whose_row_was_lost_is_recorded_as_external_refund() {
         Fence fence = store.newClaim();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         provider.onNextCall(send -> {
@@ -98,13 +98,13 @@ class ProviderCallTest {
     }
 
     @Test
-    void worker_that_stalls_exactly_to_time_limit_still_sends_refund() {
+    void worker_still_sends_refund_after_exactly_the_maximum_allowed_delay() {
         assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY)).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
-    void slow_transaction_before_provider_call_counts_toward_time_limit() {
+    void refund_is_not_sent_if_preceding_database_transaction_took_too_long() {
         Fence fence = store.newClaim();
         try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
             worker.stalls(ProviderContract.MAX_START_DELAY.plusNanos(1));
@@ -168,7 +168,7 @@ class ProviderCallTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rejections")
-    void blocked_provider_call_sends_nothing_and_returns_reason(Supplier<Fence> arranged, ProviderOutcome report) {
+    void worker_not_allowed_to_send_returns_reason_without_calling_provider(Supplier<Fence> arranged, ProviderOutcome report) {
         Fence fence = arranged.get();
         assertThat(worker.send(fence)).isEqualTo(report);
         assertThat(provider.requests()).isEmpty();
@@ -233,7 +233,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void altered_request_is_never_sent() {
+    void stored_request_that_differs_from_its_refund_is_not_sent() {
         Fence fence = store.newClaim();
         long job = fence.jobId();
         store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);

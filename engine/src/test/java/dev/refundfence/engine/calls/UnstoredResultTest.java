@@ -71,7 +71,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void providers_response_is_stored_once_when_unconfirmed_commit_is_retried() {
+    void providers_response_is_stored_once_despite_lost_commit_acknowledgement() {
         Fence fence = store.newClaim();
         provider.onNextCall(send -> {
             database.loseNextResponseTo("commit");
@@ -82,7 +82,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void request_that_was_never_sent_needs_no_lookup_after_database_outage() {
+    void send_that_never_reached_provider_is_retried_after_database_outage() {
         Fence fence = sendDuringOutage(send -> ScriptedGateway.silence(new NotSent("connection_refused")));
         database.refuseConnections(0);
         assertThat(worker.write(fence).refund().nextAction()).isEqualTo(SEND);

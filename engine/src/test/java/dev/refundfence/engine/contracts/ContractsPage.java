@@ -32,15 +32,15 @@ public final class ContractsPage {
             Map.entry("not-found-times", "How many lookups must find nothing to confirm that a refund does not exist"),
             Map.entry("not-found-span", "Minimum time between the first and last lookups that find nothing"),
             Map.entry("max-requests-per-lookup", "Maximum HTTP requests per lookup"),
-            Map.entry("max-in-flight", "Longest time that a sent request may take to be processed"),
+            Map.entry("max-in-flight", "Longest time that the provider may take to process a request after we send it"),
             Map.entry("polling", "Delays between lookups of a pending refund"),
             Map.entry("polling-with-webhooks", "Delays between lookups if webhooks are configured"),
             Map.entry("pending-for", "Time until a pending refund needs review"),
-            Map.entry("unknown-for", "Time until an unknown outcome needs review"),
+            Map.entry("unknown-for", "How long we try to learn whether a refund was paid before it needs review"),
             Map.entry("connect-timeout", "HTTP connect timeout"),
             Map.entry("read-timeout", "HTTP response timeout"),
             Map.entry("requests-per-second", "Rate limit"),
-            Map.entry("webhook-is-proof", "Whether a verified webhook is trusted"),
+            Map.entry("webhook-is-proof", "Whether we trust a correctly signed webhook without confirming it through the provider's API"),
             Map.entry("partial", "Whether partial refunds are supported"),
             Map.entry("exponents", "Decimal places per currency"),
             Map.entry("reads-payment", "Whether we fetch the payment before refunding it"));
@@ -76,18 +76,18 @@ public final class ContractsPage {
 
             ## Values
 
-            Use the "safe default" column for anything that a provider does not document.
+            When you write an adapter, use the "safe default" column for any value that the provider does not document.
 
             %s
 
             Three values protect against duplicate refunds: `key-life`, `resend` and `max-in-flight`.
             For `resend`, "replays accepted" means that repeating an accepted request does not create a second refund.
-            No external provider documents `max-in-flight`, so those values are our estimates.
+            No external provider documents how late it may process a request, so the values of `max-in-flight` are our estimates.
 
             ## After a lost response
 
-            If a send gets no response, Refund Fence looks up the refund or waits for a webhook, and uses the status that the provider reports.
-            This table shows what happens if no lookup finds the refund and no webhook arrives. Times are counted from the first send.
+            If a refund request gets no response from the provider, Refund Fence looks up the refund or waits for a webhook, and uses the status that the provider reports.
+            This table shows what happens if no lookup finds the refund and no webhook arrives. Times are counted from when the refund was first sent.
 
             | provider | what happens |
             |---|---|

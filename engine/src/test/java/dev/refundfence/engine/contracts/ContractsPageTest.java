@@ -54,14 +54,14 @@ class ContractsPageTest {
     }
 
     @Test
-    void page_lists_every_contract_guarantee() {
+    void documentation_lists_every_field_of_provider_contract() {
         // The fields of a refund are on the pages of the providers that have any.
         assertThat(ContractsPage.promises(ProviderContract.NO_GUARANTEES))
                 .hasSize(leaves(ProviderContract.class) - leaves(RefundFields.class));
     }
 
     @Test
-    void refund_is_not_resent_after_lost_response_without_provider_guarantee() {
+    void documentation_says_never_resent_only_for_providers_where_resending_is_unsafe() {
         assertThat(Stream.of(Archetype.values())
                         .filter(kind -> LostResponse.line(kind.contract()).contains("never sent again")))
                 .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOKUP);

@@ -35,7 +35,7 @@ class DatabaseChecksTest {
 
     /** The tests' server does not flush its commits. */
     @Test
-    void accepts_valid_database_and_reports_weak_durability() {
+    void warns_only_if_mysql_does_not_flush_log_on_commit() {
         boolean flushes = store.transactions.read(sql ->
                 sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit = 1").get(0, Boolean.class));
 

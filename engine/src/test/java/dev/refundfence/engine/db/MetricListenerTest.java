@@ -30,7 +30,7 @@ class MetricListenerTest {
     }
 
     @Test
-    void reports_changes_only_after_commit() {
+    void metric_is_reported_only_after_transaction_commits() {
         List<MetricEvent> heard = new ArrayList<>();
         Transactions transactions = new Transactions(store.pool, heard::add);
 

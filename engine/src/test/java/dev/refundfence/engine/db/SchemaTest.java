@@ -78,7 +78,7 @@ class SchemaTest {
     }
 
     @Test
-    void migration_is_idempotent_and_works_with_single_user() {
+    void migration_can_be_rerun_with_or_without_separate_application_user() {
         DatabaseLogin migrating =
                 new DatabaseLogin(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
         assertThatCode(() -> Schema.migrate(migrating, store.access.user(), List.of("%")))
@@ -146,7 +146,7 @@ class SchemaTest {
                 "ck_outflows_amount|amount_minor = -1",
                 "ck_outflows_refund_has_its_payment|payment_id = NULL",
             })
-    void outflow_constraints_reject_impossible_row(String check, String change) {
+    void check_constraints_reject_invalid_record_of_money_paid_out(String check, String change) {
         long job = store.closedAsSucceeded().jobId();
         assertThatThrownBy(() -> store.asOwner("UPDATE outflows SET " + change + " WHERE job_id = " + job))
                 .isInstanceOf(StatementRejectedException.class)

@@ -62,7 +62,7 @@ class TransactionTest {
     }
 
     @Test
-    void rollback_result_undoes_earlier_writes() {
+    void returning_rollback_from_transaction_undoes_its_writes() {
         String payment = store.payment();
         String answer = store.transactions.run(sql -> {
             reserve(sql, payment, 1);
@@ -94,7 +94,7 @@ class TransactionTest {
     }
 
     @Test
-    void rejected_write_replaces_all_pooled_connections() {
+    void read_only_error_replaces_all_pooled_connections() {
         String payment = store.payment();
         try (HikariDataSource pool = Databases.pool(store.login(), "standby", 2)) {
             // A pool is emptied at most once a second, and not in its first.
@@ -117,7 +117,7 @@ class TransactionTest {
     }
 
     @Test
-    void failure_to_release_connection_does_not_hide_commit() {
+    void committed_transaction_succeeds_even_if_closing_connection_fails() {
         String payment = store.payment();
         Transactions transactions = new Transactions(failingToTakeBack(store.pool));
         int rows = transactions.write(sql -> reserve(sql, payment, 1));
@@ -203,7 +203,7 @@ class TransactionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LOCK TABLES payments READ", "SELECT * FROM payments FOR UPDATE"})
-    void request_waits_once_for_lock_and_reads_continue(String lock) {
+    void during_backup_lock_writes_time_out_without_retry_and_reads_work(String lock) {
         String payment = store.payment();
         AtomicInteger rounds = new AtomicInteger();
         Transactions transactions = new Transactions(new HikariDataSource());

@@ -70,7 +70,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void single_refunds_get_four_turns_for_each_bulk_refund() {
+    void four_individual_refunds_are_dispatched_for_each_bulk_refund() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 4, true);
         accept("shop", "single", 12, false);
@@ -79,7 +79,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void callers_take_turns_regardless_of_waiting_time() {
+    void dispatcher_alternates_between_callers_even_if_one_queued_first() {
         limit(ONE_IN_100_SECONDS);
         accept("festival", "many", 6, false);
         accept("kiosk", "few", 2, false);
@@ -88,7 +88,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void lookups_of_abandoned_or_reported_refunds_skip_the_queue() {
+    void refund_status_lookups_are_dispatched_before_queued_bulk_refunds() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 5, true);
         Fence lost = store.newStartedSend();
@@ -227,7 +227,7 @@ class AdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
-    void lookups_of_reported_refunds_pause_after_provider_throttles_one(boolean rejected, int admittedNext) {
+    void background_refund_lookups_pause_after_provider_rate_limits_one(boolean rejected, int admittedNext) {
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
         var lookUp = (Admissions.Lookup) admissions.admitDueWork().getFirst();
@@ -287,7 +287,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void two_single_refunds_are_dispatched_while_bulk_refunds_await_workers() {
+    void two_individual_refunds_are_still_dispatched_while_bulk_refunds_await_workers() {
         limit(5);
         accept("shop", "bulk", 8, true);
         assertThat(admitWithoutClaims()).containsExactly("bulk-0", "bulk-1", "bulk-2");
@@ -327,7 +327,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void permission_to_send_expires_if_no_worker_claims_refund() {
+    void refund_is_dispatched_again_if_no_worker_claims_it_in_time() {
         long job = store.accepted();
         assertThat(admitted()).singleElement().matches(refund -> !refund.previousAdmissionExpired());
         assertThat(admitted()).isEmpty();
@@ -338,7 +338,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void worker_cannot_claim_refund_after_permission_to_send_expires() {
+    void dispatched_refund_must_queue_again_if_worker_claims_it_too_late() {
         long job = store.accepted();
         admitted();
         // With spare permits, the claim would skip the queue.
@@ -350,7 +350,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void pause_or_unverified_database_stops_sends_but_not_lookups() {
+    void no_sends_are_dispatched_during_provider_pause_or_possible_data_loss() {
         Fence lost = store.newStartedSend();
         store.rows.expireLease(lost.jobId());
         long waiting = store.accepted();
@@ -367,7 +367,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void cancel_and_confirmed_outcome_bypass_rate_limit() {
+    void refunds_that_need_no_provider_call_bypass_rate_limit() {
         limit(ONE_IN_100_SECONDS);
         store.accepted();
         admissions.admitDueWork().forEach(this::claim);
@@ -387,7 +387,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void waiting_workflow_wakes_when_previous_run_finishes_refund() {
+    void wakeup_is_scheduled_for_workflow_whose_refund_another_run_finished() {
         Fence replaced = store.newClaim();
         assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimResult.Status.BUSY);
         Instant leaseUntil = store.rows.job(replaced.jobId()).getLeaseUntil();
@@ -443,7 +443,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void no_refund_is_dispatched_twice_when_payment_reaches_concurrency_limit() {
+    void refund_is_dispatched_only_once_when_another_payment_has_many_refunds() {
         limit(100);
         long earlier = accept("shop", "earlier", 1, false).getFirst();
         accept("shop", "many", 20, false);
@@ -506,7 +506,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void one_single_refund_overtakes_waiting_bulk_refunds_in_each_dispatch() {
+    void only_one_individual_refund_at_a_time_overtakes_queued_bulk_refunds() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 4, true);
         timePasses();
@@ -520,7 +520,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void repeated_requests_do_not_count_toward_rate_limit() {
+    void repeating_accepted_refund_request_uses_none_of_providers_rate_limit() {
         RefundIntake intake = startingAtOnce(request -> {});
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
@@ -532,7 +532,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void instance_that_shuts_down_leaves_dispatched_refund_to_other_instances() {
+    void another_instance_dispatches_refund_if_first_instance_shuts_down() {
         long job = store.accepted();
         admitted();
 

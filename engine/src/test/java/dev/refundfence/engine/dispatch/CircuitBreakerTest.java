@@ -151,7 +151,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void unsent_probe_is_replaced_immediately() {
+    void next_refund_is_tried_immediately_if_probe_never_reached_provider() {
         long first = store.accepted();
         long second = store.accepted();
         store.accepted();
@@ -198,7 +198,7 @@ class CircuitBreakerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void blocked_refund_reaches_manual_review_on_time_despite_breaker_probes(boolean isOtherMoneyReported) {
+    void open_breaker_does_not_delay_review_of_possible_duplicate(boolean isOtherMoneyReported) {
         long job = store.accepted();
         if (isOtherMoneyReported) {
             List<String> payment = List.of(store.rows.paymentOf(job).getProviderPaymentId());
@@ -229,7 +229,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void probes_are_frequent_only_if_resends_are_safe() {
+    void breaker_probes_provider_less_often_if_resending_refunds_is_unsafe() {
         assertThat(IntStream.range(0, 7)
                         .mapToLong(n -> ProbeIntervals.after(n, CONTRACT).toSeconds()))
                 .containsExactly(2L, 4L, 8L, 16L, 32L, 60L, 60L);

@@ -75,7 +75,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void resume_meant_for_earlier_pause_changes_nothing() {
+    void resume_is_ignored_if_provider_was_paused_again_meanwhile() {
         ProviderControl seen = switches.change("ledger-six", PAUSE, ADA);
         ProviderControl again = switches.change("ledger-six", PAUSE, new AuditInfo("bob", "it pays twice"));
 

@@ -33,7 +33,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void unsent_request_or_other_providers_response_does_not_reset_timeout_count() {
+    void timeout_count_is_not_reset_by_unsent_request_or_another_provider() {
         unanswered("a", "b", "c", "d");
 
         assertThat(send("stripe", "e", new ProviderOutcome.NotSent("unavailable")))
@@ -43,7 +43,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void later_response_rules_out_outage_despite_timeouts() {
+    void timeouts_are_no_outage_if_provider_answered_a_newer_request() {
         long[] slow = LongStream.generate(sends::begin).limit(5).toArray();
         send("stripe", "quick", DECLINED);
 
@@ -51,7 +51,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void late_response_to_request_before_outage_does_not_reset_timeout_count() {
+    void late_response_to_older_request_does_not_reset_timeout_count() {
         long slow = sends.begin();
         unanswered("a", "b", "c", "d");
         sends.completesRun("stripe", "slow", slow, DECLINED);

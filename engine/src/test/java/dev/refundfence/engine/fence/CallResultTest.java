@@ -43,7 +43,7 @@ class CallResultTest {
     }
 
     @Test
-    void providers_response_is_stored_once_as_confirmed_observation() {
+    void storing_providers_response_twice_saves_it_once() {
         Fence fence = store.newStartedSend();
         assertThat(store.storeResponse(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
@@ -94,7 +94,7 @@ class CallResultTest {
     }
 
     @Test
-    void response_for_missing_refund_affects_no_other_refund() {
+    void providers_response_for_refund_lost_from_database_affects_no_other_refund() {
         Fence other = store.newStartedSend();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
         assertThat(store.calls.store(success(lost, Rows.withUnknownClaimId(other))))
@@ -103,7 +103,7 @@ class CallResultTest {
     }
 
     @Test
-    void responses_with_same_attempt_number_are_both_stored() {
+    void response_with_wrong_claim_id_does_not_block_storing_real_response() {
         Fence fence = store.newStartedSend();
         store.storeResponse(Rows.withUnknownClaimId(fence), SEND, new NotSent("rate_limited"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
@@ -112,7 +112,7 @@ class CallResultTest {
     }
 
     @Test
-    void history_includes_all_claims_and_observations() {
+    void refund_history_includes_every_send_lookup_and_webhook() {
         Fence fence = store.takeOver(store.newStartedSend());
         store.begin(fence, RECONCILE);
         store.storeResponse(fence, RECONCILE, new Pending("pr-1", "in_transit"));

@@ -108,7 +108,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_cancel_while_failure_is_being_confirmed() {
+    void rejects_cancel_while_reported_failure_still_awaits_lookup_at_provider() {
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
         store.storeResponse(fence, SEND, FAILED);
@@ -118,7 +118,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_cancel_if_resend_was_blocked_but_first_send_may_have_paid() {
+    void rejects_cancel_of_possible_duplicate_whose_first_send_timed_out() {
         send(new Unknown("timeout"));
         lookUpAndFindNothing();
         lookUpAndFindNothing();

@@ -47,7 +47,7 @@ class ChangedVerdictTest {
         "PAID_ANOTHER_WAY, PAID_ANOTHER_WAY",
         "MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void workflow_step_changes_refund_only_if_it_matches_current_decision(Verdict verdict, RefundState state) {
+    void workflow_step_that_contradicts_providers_result_writes_nothing(Verdict verdict, RefundState state) {
         Fence fence = claimThatCallsFor(verdict);
 
         assertOtherStepsWriteNothing(fence, verdict);
@@ -74,7 +74,7 @@ class ChangedVerdictTest {
 
     // If manualReview returned "complete" here, the workflow would alternate between the two steps forever.
     @Test
-    void duplicate_provider_refund_id_always_leads_to_review() {
+    void refund_needs_review_if_provider_returns_another_refunds_id() {
         store.callAndWrite(store.newClaim(), SEND, new Succeeded("pr-taken"));
         Fence fence = answered(new Succeeded("pr-taken"));
 

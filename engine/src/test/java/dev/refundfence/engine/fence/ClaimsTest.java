@@ -51,7 +51,7 @@ class ClaimsTest {
     }
 
     @Test
-    void claim_increments_attempt_and_keeps_next_action() {
+    void first_claim_starts_attempt_one_and_tells_worker_to_send() {
         long job = store.accepted();
         ClaimResult claimed = store.claim(job);
         assertThat(claimed.fence().attempt().number()).isEqualTo(1);
@@ -72,7 +72,7 @@ class ClaimsTest {
     }
 
     @Test
-    void repeated_takeover_still_requires_checking_with_provider_first() {
+    void repeating_takeover_claim_still_tells_worker_to_look_up_refund() {
         Fence taken = store.takeOver(store.newClaim());
         ClaimResult again = store.claim(taken.jobId(), taken.claimId());
         assertThat(again.fence()).isEqualTo(taken);
@@ -131,7 +131,7 @@ class ClaimsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void refund_of_unconfigured_account_eventually_needs_review(boolean sent) {
+    void refund_needs_review_after_a_day_if_provider_account_is_unconfigured(boolean sent) {
         long job = sent ? sendWithoutResponse() : store.accepted();
         assertThat(runWorkerForAnotherAccount(job)).isEqualTo(RefundState.READY);
 
@@ -162,7 +162,7 @@ class ClaimsTest {
     }
 
     @Test
-    void pause_blocks_sends_but_not_lookups() {
+    void pausing_provider_blocks_sending_refunds_but_not_looking_them_up() {
         long send = store.accepted();
         Fence lost = store.newClaim();
         store.rows.expireLease(lost.jobId());

@@ -37,7 +37,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void unverified_webhook_about_returned_refund_only_schedules_lookup() {
+    void unverified_failure_webhook_for_paid_refund_only_schedules_lookup() {
         long job = store.closedAsSucceeded().jobId();
 
         store.storeWebhook(job, failure("pr-" + job), false);
@@ -92,7 +92,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void failed_refund_never_becomes_returned() {
+    void failed_refund_stays_failed_when_bank_returns_its_late_payout() {
         long job = store.closedAsFailed().jobId();
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
@@ -116,7 +116,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void refund_paid_twice_is_returned_only_when_both_payouts_are_returned() {
+    void refund_paid_twice_stays_succeeded_until_bank_returns_both_payouts() {
         long job = store.closedAsSucceeded().jobId();
         store.storeWebhook(job, new Succeeded("second-" + job), true);
         assertThat(cases(job)).containsExactly("paid_twice");

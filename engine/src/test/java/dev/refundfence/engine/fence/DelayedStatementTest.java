@@ -130,7 +130,7 @@ class DelayedStatementTest {
     }
 
     @Test
-    void uncommitted_unfenced_update_is_rolled_back() {
+    void delayed_update_without_fence_is_harmless_if_never_committed() {
         Fence old = store.newStartedSend();
         runDelayed(TRANSACTION, withoutTheFence(old), () -> completing(store.takeOver(old)));
         // Takes the row lock, which is free once the server has rolled the open transaction back.

@@ -68,7 +68,7 @@ class EvidenceApplierTest {
         "failed, failed, true, false",
         "returned, succeeded, false, false"
     })
-    void relevant_webhook_schedules_lookup_without_changing_balance(
+    void webhook_with_new_information_schedules_lookup_without_changing_balance(
             String state, String reported, boolean proof, boolean matters) {
         long job = switch (state) {
             case "waiting" -> rescheduleLookup(store.newStartedSend());
@@ -142,7 +142,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void only_webhook_that_needs_lookup_waits_for_providers_retry_delay() {
+    void verified_success_webhook_completes_refund_without_waiting_for_retry_after() {
         Fence fence = store.takeOver(store.newStartedSend());
         long job = fence.jobId();
         store.callAndWrite(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
@@ -159,7 +159,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void failure_webhook_is_still_checked_after_refund_succeeds() {
+    void earlier_failure_webhook_schedules_another_lookup_after_refund_succeeds() {
         Fence first = store.newStartedSend();
         long job = first.jobId();
         store.storeWebhook(job, outcome(job, "failed"), false);

@@ -210,7 +210,7 @@ class FailureScenariosTest {
 
     /** The response to begin-call's COMMIT is lost, so the worker cannot know whether its call was recorded. */
     @Test
-    void worker_checks_with_provider_if_unsure_whether_call_was_recorded() {
+    void lost_commit_acknowledgement_before_send_leads_to_lookup_instead() {
         Fence first = store.newClaim();
         database.loseNextResponseTo("commit");
         assertThatThrownBy(() -> old.send(first)).isInstanceOf(CommitUnknownException.class);
@@ -240,7 +240,7 @@ class FailureScenariosTest {
 
     /** The response arrives after another worker has taken over. */
     @Test
-    void success_after_takeover_is_applied_by_new_worker() {
+    void new_worker_completes_refund_from_stale_workers_success_response() {
         Fence slow = store.newClaim();
         try (Paused<ProviderOutcome> stalled = sendAndStall(slow)) {
             Fence newest = store.takeOver(slow);

@@ -155,7 +155,7 @@ class FenceStatementsTest {
     }
 
     @Test
-    void rejected_update_does_not_record_refund_as_paid() {
+    void stale_workers_rejected_update_does_not_change_refunded_total() {
         Fence fence = store.newStartedSend();
 
         WriteResult result = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {
@@ -170,7 +170,7 @@ class FenceStatementsTest {
     }
 
     @Test
-    void send_is_blocked_if_its_attempt_has_ended() {
+    void worker_cannot_send_refund_after_its_attempt_has_ended() {
         Fence fence = store.newClaim();
         store.transactions.write(sql -> new FenceStatements(sql, fence).closeAttempt(TransitionCause.TAKEN_OVER, NOW));
 

@@ -131,7 +131,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void pause_blocks_sends_but_not_lookups() {
+    void pausing_provider_blocks_sending_refunds_but_not_looking_them_up() {
         Fence send = store.newClaim();
         Fence lookUp = store.takeOver(store.newClaim());
         store.rows.pauseSends(null);
@@ -172,7 +172,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void old_idempotency_key_is_allowed_if_nothing_reached_provider() {
+    void resend_is_allowed_after_30_days_if_nothing_reached_provider() {
         Fence again = resending(new NotSent("connection refused"));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 30 DAY");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
@@ -220,7 +220,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void payment_is_fetched_only_with_current_claim_and_provider_support() {
+    void payment_is_not_fetched_by_stale_worker_or_if_provider_lacks_support() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
         Fence fence = store.newClaim();
         assertThat(calls.prepareRead(fence)).isNotNull();
@@ -232,7 +232,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void expected_refund_total_includes_only_confirmed_refunds() {
+    void refunded_total_compared_with_provider_excludes_unverified_webhooks() {
         String payment = store.payment();
         Fence paid = store.claimed(store.accepted(payment));
         store.callAndWrite(paid, NextAction.SEND, StoreFixture.succeeded(paid));
@@ -315,7 +315,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void new_webhook_stops_send_until_after_lookup() {
+    void webhook_arriving_just_before_send_makes_worker_look_up_refund_first() {
         Fence fence = store.newClaim();
         store.storeWebhook(fence.jobId(), ProviderEvent.CHANGED, false);
         assertThat(store.begin(fence, NextAction.SEND)).satisfies(ResultCode.stoppedBy(StopReason.LOOK_UP_FIRST));

@@ -195,7 +195,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void completing_refund_recomputes_balance_if_reservation_is_missing() {
+    void completing_refund_repairs_payments_wrong_reserved_amount() {
         Fence fence = store.newStartedSend();
         store.rows.execute("UPDATE payments SET reserved_minor = 0 WHERE payment_id = '"
                 + store.rows.job(fence.jobId()).getPaymentId() + "'");
@@ -217,7 +217,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void review_keeps_the_amount_reserved() {
+    void refund_in_manual_review_keeps_its_amount_reserved() {
         Fence fence = store.newStartedSend();
         WriteResult applied = Write.REVIEW.by(fence);
         assertThat(applied.refund().reason()).isEqualTo("amount_mismatch");
@@ -226,7 +226,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void reschedule_stores_next_action_and_provider_refund_id() {
+    void rescheduling_refund_stores_next_lookup_time_and_providers_refund_id() {
         Fence fence = store.newStartedSend();
         RefundStatus refund = Write.RESCHEDULE.by(fence).refund();
         assertThat(refund.state()).isEqualTo(RefundState.READY);
@@ -237,7 +237,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void refund_counts_as_sent_even_if_duplicate_activity_was_blocked() {
+    void refund_is_looked_up_if_only_one_of_two_activities_started_sending() {
         Fence fence = store.newClaim();
         assertThat(store.calls.begin(fence, SEND, PaymentRead.NOT_READ, 0, send -> null))
                 .isInstanceOf(Rejected.class);
@@ -258,7 +258,7 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @CsvSource({"PT10M, PT10M", "P999999999999D, PT1H"})
-    void unsent_request_is_retried_after_requested_delay(Duration retryAfter, Duration expectedDelay) {
+    void rate_limited_send_is_retried_after_providers_retry_after_delay(Duration retryAfter, Duration expectedDelay) {
         Fence fence = store.newStartedSend();
         store.storeResultWithoutResponse(fence, new NotSent("rate_limited", retryAfter));
         RefundStatus refund = store.writes.write(fence).refund();
@@ -275,7 +275,7 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @EnumSource
-    void concurrent_success_webhook_turns_failure_into_success(RaceMeeting meeting) throws Exception {
+    void declined_refund_succeeds_if_verified_success_webhook_arrives_concurrently(RaceMeeting meeting) throws Exception {
         Fence fence = store.newStartedSend();
         store.storeResponse(fence, SEND, new Declined("card_gone"));
         assertThat(store.writes.fenced().preview(fence)).isEqualTo(CallReport.Verdict.FAIL);
@@ -288,7 +288,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void duplicate_provider_refund_id_needs_review() {
+    void refund_needs_review_if_provider_returns_another_refunds_id() {
         store.callAndWrite(store.newClaim(), SEND, new Succeeded("pr-taken"));
         for (ProviderOutcome outcome : List.of(new Succeeded("pr-taken"), new Pending("pr-taken", "in_transit"))) {
             Fence fence = store.newClaim();

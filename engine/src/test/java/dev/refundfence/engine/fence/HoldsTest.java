@@ -68,7 +68,7 @@ class HoldsTest {
     }
 
     @Test
-    void held_refund_does_not_count_as_backlog() {
+    void refund_waiting_for_dispute_is_excluded_from_backlog_age_metric() {
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 9 DAY, next_run_at = created_at");
         report(OPEN);
         store.claim(job);
@@ -79,7 +79,7 @@ class HoldsTest {
     }
 
     @Test
-    void time_on_hold_is_measured() {
+    void metric_shows_how_long_refund_has_waited_for_dispute() {
         report(OPEN);
         store.rows.execute("UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 31 DAY");
 
@@ -89,7 +89,7 @@ class HoldsTest {
     }
 
     @Test
-    void caller_can_hold_and_release_refund_by_flagging_dispute() {
+    void refund_waits_while_caller_marks_payment_as_disputed() {
         store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
@@ -98,7 +98,7 @@ class HoldsTest {
     }
 
     @Test
-    void full_chargeback_finishes_refund_as_paid_another_way() {
+    void full_chargeback_closes_refund_without_sending_it() {
         Reports.dispute(store, payment, OPEN, 10_000);
         Reports.dispute(store, payment, LOST, 10_000);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
@@ -116,7 +116,7 @@ class HoldsTest {
     /** The refund is for 15.00 of 100.00. */
     @ParameterizedTest
     @CsvSource({"749, begun", "750, possible_duplicate", "9999, exceeds_refundable"})
-    void partial_chargeback_is_treated_like_dashboard_refund(long lostMinor, String result) {
+    void partial_chargeback_blocks_refund_only_if_large_enough(long lostMinor, String result) {
         Reports.dispute(store, payment, OPEN, lostMinor);
         Reports.dispute(store, payment, LOST, lostMinor);
 
@@ -125,7 +125,7 @@ class HoldsTest {
     }
 
     @Test
-    void full_chargeback_needs_no_review_when_two_parties_requested_refunds() {
+    void full_chargeback_closes_both_callers_and_operators_refund_without_review() {
         ValidRefundRequest atDesk = StoreFixture.request(payment, 500);
         store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         Reports.dispute(store, payment, LOST, 10_000);
@@ -141,7 +141,7 @@ class HoldsTest {
 
     @ParameterizedTest
     @EnumSource
-    void pause_only_delays_refund_whatever_reason_operator_enters(StopReason words) {
+    void pausing_provider_only_delays_refund_whatever_reason_operator_types(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
                 .change(
@@ -188,7 +188,7 @@ class HoldsTest {
     }
 
     @Test
-    void held_refund_can_be_cancelled() {
+    void refund_waiting_for_dispute_can_be_cancelled() {
         report(OPEN);
 
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancellationResult.Cancelled.class);
@@ -196,7 +196,7 @@ class HoldsTest {
     }
 
     @Test
-    void webhook_triggers_lookup_of_held_refund() {
+    void webhook_triggers_lookup_even_while_refund_waits_for_dispute() {
         report(OPEN);
 
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-1"), false);
@@ -209,7 +209,7 @@ class HoldsTest {
     }
 
     @Test
-    void dispute_loads_payment_once_when_holding_many_refunds() {
+    void rows_read_for_new_dispute_grow_linearly_with_number_of_refunds() {
         assertThat(rowsReadToHold(40)).isLessThan(5 * rowsReadToHold(10));
     }
 

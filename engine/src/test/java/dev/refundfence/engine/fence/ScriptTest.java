@@ -61,7 +61,7 @@ class ScriptTest {
     }
 
     @Test
-    void database_behaves_like_the_model() {
+    void random_operations_give_same_result_in_database_and_in_memory_model() {
         play(seeds(ORDINARY_SEEDS, 60), Script::of);
     }
 
@@ -73,7 +73,7 @@ class ScriptTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void database_behaves_like_the_model_with_new_seeds() {
+    void database_matches_in_memory_model_with_fresh_random_seeds() {
         play(seeds(System.currentTimeMillis(), 500), Script::of);
         play(seeds(System.currentTimeMillis(), 100), Script::concurrent);
     }
@@ -101,7 +101,7 @@ class ScriptTest {
     }
 
     @Test
-    void bank_can_return_failed_refund_that_operators_marked_paid() {
+    void refund_marked_paid_by_operators_becomes_returned_after_verified_failure_webhook() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),
@@ -116,7 +116,7 @@ class ScriptTest {
     }
 
     @Test
-    void providers_retry_delay_still_applies_if_refund_is_claimed_early() {
+    void providers_retry_after_still_applies_after_webhook_triggers_early_attempt() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),

@@ -120,7 +120,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void allowing_possible_duplicate_does_not_cover_later_dashboard_refunds() {
+    void approved_possible_duplicate_needs_review_again_after_another_dashboard_refund() {
         Reports.dashboardRefund(store, payment, 1_500);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
         store.decide(store.proposal(job, Resolution.BOTH_OWED, Details.NONE));
@@ -142,7 +142,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void zero_threshold_flags_one_cent_as_possible_duplicate() {
+    void one_cent_dashboard_refund_blocks_send_if_duplicate_threshold_is_zero() {
         Reports.dashboardRefund(store, payment, 1);
         var strict = new FencedCalls(
                 new Transactions(store.pool, event -> {}, 0),

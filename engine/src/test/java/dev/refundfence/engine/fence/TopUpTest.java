@@ -98,7 +98,7 @@ class TopUpTest {
     }
 
     @Test
-    void missing_funds_total_includes_all_waiting_refunds_however_many() {
+    void reported_shortfall_sums_all_1001_refunds_waiting_for_funds() {
         store.queueCopiesOf(store.accepted(), WaitingRefunds.MAX_PER_GROUP);
         store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
 
@@ -132,7 +132,7 @@ class TopUpTest {
     }
 
     @Test
-    void adding_funds_does_not_retry_refund_that_operator_proposed_to_end() {
+    void adding_funds_does_not_retry_refund_that_operator_proposed_to_fail() {
         long job = waiting(failed("pr-1"));
         assertThat(store.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
@@ -163,7 +163,7 @@ class TopUpTest {
     }
 
     @Test
-    void late_results_for_old_idempotency_key_do_not_invalidate_new_key() {
+    void retry_keeps_new_idempotency_key_despite_late_responses_for_old_key() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -203,7 +203,7 @@ class TopUpTest {
     }
 
     @Test
-    void idempotency_key_is_replaced_only_after_provider_repeats_its_decline() {
+    void refund_gets_new_idempotency_key_after_provider_replays_cached_decline() {
         long job = waiting(NO_MONEY);
         String first = key(job);
         release();
@@ -217,7 +217,7 @@ class TopUpTest {
     }
 
     @Test
-    void decline_repeated_by_provider_also_resolves_earlier_unanswered_request() {
+    void cached_decline_marks_earlier_timed_out_send_as_declined() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -232,7 +232,7 @@ class TopUpTest {
     }
 
     @Test
-    void idempotency_key_is_kept_while_later_request_has_no_response() {
+    void idempotency_key_is_not_replaced_while_latest_send_has_unknown_outcome() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -249,7 +249,7 @@ class TopUpTest {
     }
 
     @Test
-    void decline_repeated_by_provider_does_not_resolve_requests_with_older_key() {
+    void cached_decline_does_not_apply_to_send_with_older_idempotency_key() {
         long job = store.accepted();
         Fence stalled = stalledSend(job);
         call(job, SEND, failed("pr-1"));
@@ -261,7 +261,7 @@ class TopUpTest {
     }
 
     @Test
-    void idempotency_key_is_kept_while_webhook_reports_refund_under_it() {
+    void idempotency_key_is_not_replaced_if_webhook_says_refund_succeeded() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-2"), false);

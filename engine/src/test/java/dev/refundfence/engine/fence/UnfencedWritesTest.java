@@ -32,7 +32,7 @@ class UnfencedWritesTest {
     }
 
     @Test
-    void claimed_refund_cannot_be_cancelled_in_any_state() {
+    void claimed_refund_cannot_be_cancelled_even_if_its_state_says_ready() {
         long id = store.newClaim().jobId();
         store.rows.execute("UPDATE refund_jobs SET state = 'ready' WHERE id = " + id);
 
@@ -60,7 +60,7 @@ class UnfencedWritesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"state", "attempt", "claim_id", "lease_until"})
-    void schedule_update_cannot_change_fence_columns(String column) {
+    void saving_refunds_schedule_throws_if_it_changes_fencing_columns(String column) {
         assertRejected(store.newClaim().jobId(), refund -> {
                     refund.row.touched(column, true);
                     refund.saveSchedule();

@@ -29,14 +29,14 @@ class WorkflowTimerTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @Test
-    void workflow_timer_fires_before_dispatcher_acts() {
+    void dispatcher_wakes_rescheduled_refund_only_after_workflows_own_timer() {
         RefundJobsRecord row = store.rows.job(rescheduledBy(AN_HOUR).jobId());
 
         assertThat(row.getDueAt()).isEqualTo(row.getNextRunAt().plus(WORKFLOW_HEAD_START));
     }
 
     @Test
-    void dispatcher_does_not_wait_if_refund_is_due_immediately() {
+    void refund_rescheduled_without_delay_can_be_dispatched_immediately() {
         RefundJobsRecord row = store.rows.job(rescheduledBy(Duration.ZERO).jobId());
 
         assertThat(row.getDueAt()).isEqualTo(row.getNextRunAt());
@@ -53,7 +53,7 @@ class WorkflowTimerTest {
     }
 
     @Test
-    void webhook_does_not_wait_for_the_timer() {
+    void success_webhook_makes_rescheduled_refund_due_immediately() {
         Fence fence = rescheduledBy(AN_HOUR);
 
         store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), true);
@@ -62,7 +62,7 @@ class WorkflowTimerTest {
     }
 
     @Test
-    void claimed_refund_is_due_when_its_lease_ends() {
+    void claimed_refund_is_scheduled_for_dispatch_when_workers_lease_expires() {
         long job = rescheduledBy(AN_HOUR).jobId();
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6)");
 
@@ -73,7 +73,7 @@ class WorkflowTimerTest {
     }
 
     @Test
-    void dispatcher_waits_for_workflow_that_accepted_the_refund() {
+    void refund_accepted_by_workflow_is_dispatched_only_after_grace_period() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
 
         store.refundIntake.withoutWorkflowStart().accept(request);

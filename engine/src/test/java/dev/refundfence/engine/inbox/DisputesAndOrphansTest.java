@@ -80,7 +80,7 @@ class DisputesAndOrphansTest {
     }
 
     @Test
-    void unmatched_webhook_leaves_inbox_when_dismissed_or_refund_fails() {
+    void unmatched_webhook_is_listed_until_dismissed_or_its_refund_fails() {
         long dismissed = orphan("re_hand", "pending");
         long unreadable = orphan(null, "unreadable_event");
         long open = orphan("re_open", "succeeded");
@@ -131,7 +131,7 @@ class DisputesAndOrphansTest {
 
     @ParameterizedTest
     @CsvSource({"false", "true"})
-    void dismissed_event_does_not_hide_later_chargeback(boolean isOfOtherAccount) {
+    void chargeback_is_listed_even_if_earlier_dispute_webhook_was_dismissed(boolean isOfOtherAccount) {
         String payment = UUID.randomUUID().toString();
         for (Dispute.Status status : List.of(Dispute.Status.OPEN, Dispute.Status.LOST)) {
             var event = new WebhookMessage.Disputed(new Dispute(payment, List.of(payment), status, null, null));

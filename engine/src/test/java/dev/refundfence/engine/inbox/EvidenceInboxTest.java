@@ -57,7 +57,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void webhook_with_our_idempotency_key_is_stored_as_unverified() {
+    void untrusted_webhook_is_matched_to_refund_but_stored_as_unverified() {
         Fence fence = store.newStartedSend();
         InboxResult.Matched stored = storeMatched(UNTRUSTED_WEBHOOKS, succeeded("event-" + fence.jobId(), fence));
         assertThat(stored.refund().key()).isEqualTo(store.rows.key(fence.jobId()));
@@ -79,7 +79,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void webhook_is_compared_with_original_request() {
+    void webhook_with_different_amount_than_requested_is_stored_as_mismatch() {
         Fence fence = store.newStartedSend();
         SendRequest[] compared = new SendRequest[1];
         storeMatched(UNTRUSTED_WEBHOOKS, event("order-" + fence.jobId(), key(fence), send -> {
@@ -125,7 +125,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void refund_in_review_is_looked_up_unless_webhook_is_trusted() {
+    void webhook_for_refund_in_review_triggers_lookup_only_if_untrusted() {
         Fence fence = store.newStartedSend();
         store.moveToReview(fence);
 

@@ -76,7 +76,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void return_in_settlement_file_before_refund_completed_triggers_lookup() {
+    void bank_return_reported_before_refund_completes_triggers_lookup_afterwards() {
         Fence fence = store.newClaim();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);

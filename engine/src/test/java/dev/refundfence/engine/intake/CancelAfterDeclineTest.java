@@ -43,7 +43,7 @@ class CancelAfterDeclineTest {
     }
 
     @Test
-    void unverified_webhook_blocks_cancel() {
+    void declined_refund_cannot_be_cancelled_while_webhook_awaits_verification() {
         reportWithoutLookup(new ProviderOutcome.Unknown("an unknown word"));
 
         assertThat(cancel()).isInstanceOf(CancellationResult.InProgress.class);

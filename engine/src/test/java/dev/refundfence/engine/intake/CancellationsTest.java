@@ -73,7 +73,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_of_claimed_refund_returns_retry_delay() {
+    void cancelling_claimed_refund_tells_caller_to_retry_later() {
         Fence fence = store.newClaim();
         InProgress wait = (InProgress) cancel(fence.jobId());
         assertThat(wait.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));

@@ -58,7 +58,7 @@ class DailyLimitsTest {
     }
 
     @Test
-    void bulk_refund_above_90_percent_of_limit_may_use_whole_limit() {
+    void one_large_bulk_refund_may_exceed_90_percent_of_daily_limit() {
         assertThat(submit(bulk(1_001))).isEqualTo("daily_limit_exceeded");
         assertThat(submit(bulk(901))).isEqualTo("Accepted");
     }
@@ -70,7 +70,7 @@ class DailyLimitsTest {
     }
 
     @Test
-    void only_accepted_refunds_count_and_limit_resets_next_day() {
+    void daily_limit_counts_only_accepted_refunds_and_resets_next_day() {
         String payment = store.payment();
         ValidRefundRequest first = StoreFixture.request(payment, 900);
         ValidRefundRequest over = StoreFixture.request(payment, 101);

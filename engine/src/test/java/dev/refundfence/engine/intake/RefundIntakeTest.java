@@ -170,7 +170,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void rejection_is_repeated_even_after_balance_increases() {
+    void retry_of_rejected_request_is_rejected_even_after_refundable_balance_increases() {
         String payment = store.payment();
         ValidRefundRequest tooMuch = StoreFixture.request(payment, 10_001);
         Rejected rejected = (Rejected) store.refundIntake.accept(tooMuch);
@@ -208,7 +208,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void batch_line_is_put_on_hold_during_dispute() {
+    void batch_refund_of_disputed_payment_is_accepted_but_waits() {
         String payment = store.payment();
         store.rows.dispute(payment);
 

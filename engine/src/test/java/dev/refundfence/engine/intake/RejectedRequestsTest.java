@@ -61,14 +61,14 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void amount_is_recorded_for_lower_case_currency() {
+    void rejected_request_keeps_its_amount_if_currency_code_is_lower_case() {
         rejected.record(request.key(), "order-1", 1_500L, "eur", UNKNOWN);
 
         assertThat(rejected.search(key)).map(RejectedRequest::amount).containsExactly(new Money(1_500, "EUR"));
     }
 
     @Test
-    void dismissing_rejected_request_cancels_its_key_and_is_audited_once() {
+    void dismissing_rejected_request_cancels_later_requests_with_same_key() {
         assertThat(dismiss()).as("a key that was never rejected").isFalse();
         reject(UNKNOWN);
 

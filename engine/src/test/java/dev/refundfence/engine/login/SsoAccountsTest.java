@@ -26,7 +26,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void newer_token_can_remove_but_not_add_roles_for_older_token() {
+    void older_token_keeps_only_roles_that_newer_token_also_has() {
         assertThat(token("ann", 1, "viewer", "reviewer")).containsExactly("viewer", "reviewer");
         assertThat(token("ann", 2, "viewer", "approver")).containsExactly("viewer", "approver");
 
@@ -43,7 +43,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void account_keeps_original_name_to_prevent_self_approval() {
+    void same_account_cannot_sign_in_under_new_name() {
         token("ann", 1, "reviewer", "approver");
 
         assertThat(token("ann.lee", 2, "reviewer", "approver")).isNull();

@@ -49,7 +49,7 @@ class FullProtocolTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void guards_prevent_all_known_counterexamples() {
+    void model_checker_finds_no_violation_with_all_safety_checks_enabled() {
         for (Guard guard : Guard.values()) {
             if (guard.scenario.captured() == 0) {
                 SearchResult found = GuardSearch.searchWithAllGuards(guard);

@@ -56,7 +56,7 @@ class RaceTest {
     @DisplayName("race:")
     @ParameterizedTest(name = "{0}")
     @MethodSource("table")
-    void concurrent_steps_produce_expected_result(RaceRow row) {
+    void two_concurrent_refund_operations_give_result_listed_in_table(RaceRow row) {
         assertAll(row.line(), Stream.of(RaceMeeting.values()).map(meeting -> () -> meet(row, meeting)));
     }
 
@@ -85,7 +85,7 @@ class RaceTest {
     }
 
     @Test
-    void test_table_covers_every_ordered_pair_of_concurrent_steps() {
+    void every_pair_of_refund_operations_has_race_test_in_both_orders() {
         Map<List<RaceStep>, List<RaceManner>> pairs = table().collect(groupingBy(
                 row -> List.of(row.first().step(), row.second().step()), mapping(RaceRow::manner, toList())));
         for (RaceStep first : RaceStep.values()) {

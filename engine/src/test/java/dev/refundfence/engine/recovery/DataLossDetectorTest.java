@@ -46,7 +46,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void normal_work_and_second_instance_raise_no_alarm() {
+    void normal_refunds_and_second_instance_are_not_reported_as_data_loss() {
         store.closedAsSucceeded();
         anotherInstance(store.pool).checkDatabase();
 
@@ -63,7 +63,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void primary_election_is_not_server_change() {
+    void failover_within_mysql_replication_group_does_not_stop_refunds() {
         DataLossDetector member = anotherInstance(memberOfGroup("first bootstrap"));
         member.checkDatabase();
         moveToAnotherServer();
@@ -85,7 +85,7 @@ class DataLossDetectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UPDATE heartbeats SET beat = beat - 1", "DELETE FROM heartbeats"})
-    void detects_a_missing_heartbeat(String restore) {
+    void missing_heartbeat_row_is_reported_as_data_loss(String restore) {
         store.asOwner(restore);
 
         assertThat(causeAfterCheck()).isEqualTo(COMMIT_MISSING);
@@ -95,7 +95,7 @@ class DataLossDetectorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"DELETE FROM refund_transitions", "UPDATE refund_transitions SET at = at + INTERVAL 1 SECOND"})
-    void detects_lost_state_change_even_if_heartbeat_row_survives(String restore) {
+    void lost_refund_update_is_detected_even_if_heartbeat_row_survives(String restore) {
         store.accepted();
         store.asOwner(restore);
 
@@ -158,14 +158,14 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void detects_workflow_result_missing_from_refund_history() {
+    void reports_data_loss_if_workflow_says_paid_but_database_does_not() {
         detector.checkWorkflowResults(List.of(paid(store.accepted())));
 
         assertThat(recovery.status().cause()).isEqualTo(RESULT_MISSING);
     }
 
     @Test
-    void refund_returned_after_workflow_finished_is_not_data_loss() {
+    void bank_return_after_workflow_finished_is_not_reported_as_data_loss() {
         detector.checkWorkflowResults(
                 List.of(paid(store.returned(store.closedAsSucceeded().jobId()))));
 
@@ -173,7 +173,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void reason_for_recovery_mode_changes_only_when_loss_is_proven() {
+    void recovery_mode_keeps_its_original_reason_until_data_loss_is_proven() {
         recovery.start(ANN);
         moveToAnotherServer();
         assertThat(causeAfterCheck()).isEqualTo(OPERATOR);

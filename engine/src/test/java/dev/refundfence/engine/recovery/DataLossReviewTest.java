@@ -50,7 +50,7 @@ class DataLossReviewTest {
     private final long job = store.accepted(payment);
 
     @Test
-    void unsent_refunds_need_review_and_can_be_released_in_bulk() {
+    void after_data_loss_unsent_refunds_wait_until_operators_approve_sending_them() {
         List<Long> jobs = List.of(job, store.accepted());
         store.closedAsSucceeded();
         fixture.recovery.start(ANN);
@@ -70,7 +70,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void refund_held_for_approval_still_needs_its_approval() {
+    void unapproved_refund_still_needs_approval_after_data_loss_review() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         store.refundIntake.accept(request, new Requester.Operator("ann"));
         long held = store.rows.jobId(request.key());
@@ -87,7 +87,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void won_dispute_does_not_release_a_held_refund() {
+    void refund_stays_in_data_loss_review_after_dispute_is_won() {
         desk.dispute(payment, Dispute.Status.OPEN);
         store.recoverFromDataLoss();
 
@@ -108,7 +108,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void provider_balance_top_up_does_not_release_refund_predating_data_loss() {
+    void after_data_loss_declined_refund_needs_review_despite_added_funds() {
         Fence fence = store.claimed(job);
         store.begin(fence, NextAction.SEND);
         store.storeResponse(fence, NextAction.SEND, new ProviderOutcome.Declined("low", INSUFFICIENT_BALANCE, false));
@@ -188,7 +188,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void replacing_refund_requested_and_cancelled_after_data_loss_needs_review() {
+    void new_refund_needs_review_if_another_was_cancelled_after_data_loss() {
         store.recoverFromDataLoss();
         String other = store.payment();
         store.cancels.cancel(store.rows.key(store.accepted(other)));
@@ -197,7 +197,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void cancellation_before_data_loss_needs_no_review() {
+    void new_refund_needs_no_review_if_another_was_cancelled_before_data_loss() {
         store.cancels.cancel(store.rows.key(job));
         store.recoverFromDataLoss();
 
@@ -226,7 +226,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void clearing_possible_duplicate_does_not_end_data_loss_review() {
+    void refund_stays_in_data_loss_review_after_operators_rule_out_duplicate() {
         store.recoverFromDataLoss();
         desk.outside(payment, 1_500, true);
 
@@ -237,7 +237,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void refund_released_by_operators_still_gets_usual_checks_before_send() {
+    void refund_approved_after_data_loss_is_still_checked_for_duplicates() {
         // Overruled stops are only looked for once a worker has sent the refund to review.
         store.moveToReview(store.claimed(job));
         desk.apply(desk.proposal(job, SEND_AGAIN));

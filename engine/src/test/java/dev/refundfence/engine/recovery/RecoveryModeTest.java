@@ -141,7 +141,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void resuming_provider_and_reporting_top_up_are_rejected() {
+    void operator_cannot_resume_provider_or_report_added_funds_during_recovery() {
         Instant pausedAt = controls.change(LEDGER, Change.PAUSE, ANN).changedAt();
         recovery.start(ANN);
 
@@ -153,7 +153,7 @@ class RecoveryModeTest {
 
     @ParameterizedTest
     @CsvSource({"false, MANUAL_REVIEW", "true, READY"})
-    void time_limits_restart_after_recovery(boolean wasInRecoveryMode, RefundState expected) {
+    void refunds_retry_deadline_restarts_when_recovery_mode_ends(boolean wasInRecoveryMode, RefundState expected) {
         long job = store.accepted();
         store.callAndWrite(store.claimed(job), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));
         store.rows.advanceTime(job, "25 HOUR");
@@ -183,7 +183,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void data_loss_does_not_hide_an_earlier_pause() {
+    void pause_caused_by_data_loss_mentions_that_provider_was_already_paused() {
         controls.change(LEDGER, Change.PAUSE, new AuditInfo("bob", "suspected fraud"));
 
         for (int loss = 0; loss < 2; loss++) {
@@ -197,7 +197,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void operator_cannot_declare_nothing_lost_if_commit_is_missing() {
+    void ending_recovery_as_lossless_is_rejected_if_committed_data_is_missing() {
         recovery.detector().checkDatabase();
         recovery.start(ANN);
         // No periodic check has seen this yet.
@@ -211,7 +211,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void operator_cannot_declare_nothing_lost_if_workflow_result_is_missing() {
+    void ending_recovery_as_lossless_is_rejected_if_database_lacks_workflows_result() {
         recovery.detector()
                 .checkWorkflowResults(
                         List.of(new WorkflowResult(store.rows.key(store.accepted()), RefundState.SUCCEEDED)));
@@ -220,7 +220,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void repeated_commands_change_nothing() {
+    void starting_or_ending_recovery_mode_twice_is_rejected() {
         recovery.start(ANN);
         assertRejectedWithoutChange(() -> recovery.start(ANN), "already on");
 
@@ -234,7 +234,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void commands_are_audited() {
+    void starting_and_ending_recovery_mode_are_written_to_audit_log() {
         recovery.start(new AuditInfo("ann", "moving"));
         recovery.endWithNothingLost(new AuditInfo("bob", "moved"));
         recovery.start(new AuditInfo("ann", "restoring"));

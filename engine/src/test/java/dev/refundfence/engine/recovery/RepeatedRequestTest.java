@@ -56,7 +56,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void refund_lost_from_database_is_recorded_even_without_refundable_balance() {
+    void paid_refund_lost_from_database_is_restored_even_without_refundable_balance() {
         store.refundIntake.accept(StoreFixture.request(payment, 10_000));
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 3_000), true);
 
@@ -64,7 +64,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void refund_lost_from_database_is_recorded_without_second_approval() {
+    void paid_refund_lost_from_database_is_restored_without_new_approval() {
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 10_000), false);
         RefundIntake intake = StoreFixture.intake(
                 store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 100L));

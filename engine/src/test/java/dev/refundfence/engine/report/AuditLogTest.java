@@ -205,7 +205,7 @@ class AuditLogTest {
     }
 
     @Test
-    void entry_for_decision_about_payment_shows_payment_and_amount() {
+    void audit_entry_for_decision_on_payment_shows_payment_id_and_amount() {
         assertThat(log.page(new Filter(null, "reject_resolution", null, null, null), null, 100))
                 .extracting(Entry::caller, Entry::operationKey, Entry::paymentId, Entry::amount)
                 .contains(tuple("shop", null, transferredFrom, new Money(700, "EUR")));

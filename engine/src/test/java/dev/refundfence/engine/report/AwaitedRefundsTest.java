@@ -42,7 +42,7 @@ class AwaitedRefundsTest {
     }
 
     @Test
-    void caller_waits_after_lost_response_until_provider_refund_id_is_known() {
+    void after_lost_response_caller_waits_until_refund_is_found_at_provider() {
         long refund = store.accepted();
         change(refund, "next_action = 'reconcile', next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
         assertThat(isOver(refund)).isFalse();
@@ -52,7 +52,7 @@ class AwaitedRefundsTest {
     }
 
     @Test
-    void caller_does_not_wait_for_held_or_postponed_refund() {
+    void caller_stops_waiting_if_refund_needs_approval_or_is_long_delayed() {
         long refund = store.accepted();
         store.rows.changeTime(refund, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 5 MINUTE");
         assertThat(isOver(refund)).isFalse();

@@ -71,7 +71,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_wrongly_recorded_overpayment_and_refund_without_payment() {
+    void reports_wrong_overpaid_amount_and_refund_whose_payment_is_missing() {
         String payment = store.payment();
         store.accepted(payment);
         store.asOwner("UPDATE payments SET excess_minor = 7, caller = 'lost' WHERE payment_id = '" + payment + "'");
@@ -119,7 +119,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_outdated_review_item_even_if_item_count_is_right() {
+    void reports_stored_review_case_that_no_longer_matches_its_payment() {
         long job = store.closedAsFailed().jobId();
         String payment = store.rows.job(job).getPaymentId();
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);

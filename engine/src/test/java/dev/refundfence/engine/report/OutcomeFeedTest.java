@@ -103,7 +103,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void unusable_cursor_reports_gap_and_returns_new_cursor() {
+    void invalid_or_expired_cursor_returns_gap_flag_and_new_cursor() {
 
         assertThat(new String[] {null, epoch() + ".junk", cursorOfDaysAgo(30), cursorOfDaysAgo(-1)})
                 .allSatisfy(cursor -> {
@@ -115,7 +115,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void replacement_cursor_does_not_skip_event_whose_commit_is_delayed() {
+    void first_cursor_does_not_skip_event_that_commits_late() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofMinutes(5));
         try (Paused<Integer> stalled = Paused.at(
@@ -128,7 +128,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void feed_lists_surviving_events_after_data_loss_or_expiry() {
+    void feed_lists_remaining_events_after_data_loss_or_expired_cursor() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofDays(2));
         store.transactions.write(sql -> insertReturn(sql, job, at));

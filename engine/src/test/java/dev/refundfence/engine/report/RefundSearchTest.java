@@ -191,7 +191,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void metadata_search_in_several_steps_finds_every_match() {
+    void metadata_search_finds_every_match_across_several_pages() {
         List<String> found = new ArrayList<>();
         search.forEach(text("web"), match -> found.add(match.refund().operationKey()));
 
@@ -203,7 +203,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void amount_search_finds_older_refund_of_same_payment() {
+    void finds_payments_older_refund_by_its_amount() {
         RefundQueries queries = new RefundQueries(store.transactions);
 
         assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-3", 200_003L, 1))
@@ -297,7 +297,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void search_omits_totals_rather_than_showing_partial_sums() {
+    void search_omits_totals_if_too_many_refunds_match() {
         assertThat(search.sums(
                         new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY), true))
                 .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));

@@ -62,7 +62,7 @@ class StallsTest {
     }
 
     @Test
-    void stall_is_reported_despite_successful_lookups_and_failed_sends() {
+    void provider_is_reported_unreachable_if_sends_fail_but_lookups_work() {
         overdue();
         store.callAndWrite(
                 store.takeOver(store.newStartedSend()), NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
@@ -126,7 +126,7 @@ class StallsTest {
     }
 
     @Test
-    void refund_waiting_for_its_own_payment_is_not_reported_as_stalled() {
+    void refund_waiting_for_payment_capture_is_not_reported_as_stalled() {
         long refund = acceptedLongAgo();
         for (int i = 0; i < 3; i++) {
             tryOnce(refund, NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
@@ -137,7 +137,7 @@ class StallsTest {
     }
 
     @Test
-    void queue_is_not_stalled_if_refunds_are_blocked_for_individual_reasons() {
+    void queue_is_not_stalled_while_workers_process_refunds_of_uncaptured_payments() {
         overdue();
         tryOnce(store.accepted(), NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
         assertThat(causes()).isEmpty();
@@ -147,7 +147,7 @@ class StallsTest {
     }
 
     @Test
-    void unanswered_resends_count_as_stall_despite_working_lookups() {
+    void provider_is_reported_unreachable_if_resends_keep_failing_despite_working_lookups() {
         long refund = acceptedLongAgo();
         for (int sends = 0; sends < 2; sends++) {
             assertThat(causes()).isEmpty();

@@ -34,7 +34,7 @@ class WorkListTest {
     private final WorkList work = new WorkList(store.transactions);
 
     @Test
-    void groups_reviews_proposed_decisions_and_returned_refunds_by_cause() {
+    void refunds_that_need_an_operator_are_grouped_by_cause() {
         store.closedAsSucceeded();
         long review = store.inReview().jobId();
         ExpectedVersion proposed = store.inReview();
@@ -71,7 +71,7 @@ class WorkListTest {
     }
 
     @Test
-    void only_returned_refunds_can_be_marked_handled_and_only_once() {
+    void operator_can_mark_refund_returned_by_bank_as_handled_once() {
         long returned = store.returned(store.closedAsSucceeded().jobId());
         List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());
 
@@ -85,7 +85,7 @@ class WorkListTest {
     }
 
     @Test
-    void superseded_proposal_is_not_listed() {
+    void operators_proposal_is_not_listed_after_another_decision_was_applied() {
         long job = desk.failed();
         desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));
@@ -96,7 +96,7 @@ class WorkListTest {
     }
 
     @Test
-    void item_shows_who_proposed_decision_and_whether_dashboard_refunds_exist() {
+    void review_item_shows_its_proposer_and_whether_payment_has_other_refunds() {
         ExpectedVersion proposed = store.inReview();
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
@@ -116,7 +116,7 @@ class WorkListTest {
     }
 
     @Test
-    void decisions_about_payments_are_distinguished_by_who_proposed_them() {
+    void proposed_decision_on_payment_shows_which_operator_proposed_it() {
         String ofAnn = withProposal("ann");
         String ofCleo = withProposal("cleo");
         desk.outside(store.payment(), 10_200, true);
@@ -155,7 +155,7 @@ class WorkListTest {
     }
 
     @Test
-    void unpaid_refund_is_listed_until_requesting_operator_has_seen_it() {
+    void operators_refund_is_listed_as_unpaid_if_caller_cancels_it() {
         desk.failed();
         store.refundIntake.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);

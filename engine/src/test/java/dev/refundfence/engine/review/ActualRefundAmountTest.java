@@ -63,7 +63,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void cancelling_another_refund_reduces_payments_recorded_overpayment() {
+    void payment_is_no_longer_over_refunded_after_its_other_refund_is_cancelled() {
         String payment = store.payment(3_000, "EUR");
         long other = store.accepted(payment);
         long job = desk.inReview(payment);
@@ -76,7 +76,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void returned_overpayment_restores_only_captured_amount() {
+    void bank_return_of_oversized_refund_restores_only_captured_amount() {
         long job = desk.inReview(store.payment(2_000, "EUR"));
         confirm(job, 2_600L);
         store.returned(job);
@@ -108,7 +108,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void confirmed_failure_cannot_be_recorded_as_refunded() {
+    void operator_cannot_mark_refund_paid_if_provider_confirmed_its_failure() {
         long job = desk.inReview();
         store.storeWebhook(job, new Failed("pr-" + job, "account_closed"), true);
         store.moveToReview(store.claimed(job));
@@ -134,7 +134,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void failure_webhook_is_still_checked_after_operator_marks_refund_paid() {
+    void marking_refund_paid_does_not_discard_earlier_failure_webhook() {
         long job = desk.inReview();
         store.storeWebhook(job, new Failed("pr-" + job, "returned"), false);
         store.moveToReview(store.claimed(job));

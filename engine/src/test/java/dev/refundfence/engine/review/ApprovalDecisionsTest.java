@@ -57,7 +57,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void refund_can_only_be_rejected_after_requester_loses_reviewer_role() {
+    void refund_cannot_be_approved_after_requesting_operator_loses_their_role() {
         Approver withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
         assertThat(withoutAnn.approve(shown, "bob")).isEqualTo("AUTHOR_REMOVED");
@@ -80,7 +80,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void dashboard_refund_does_not_block_rejection_or_repeated_approval() {
+    void new_refund_on_same_payment_does_not_block_rejecting_or_reapproving() {
         RefundKey second = asked();
         ReviewState seen = approvals.look(second);
         approvals.approve(seen, "bob");

@@ -76,7 +76,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void concurrent_refunds_of_one_payment_share_approval_threshold() {
+    void second_concurrent_refund_needs_approval_if_their_sum_exceeds_threshold() {
         String payment = store.payment();
         ValidRefundRequest second = StoreFixture.request(payment, 600);
         try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(StoreFixture.request(payment, 600)))) {
@@ -106,7 +106,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void cancelling_operators_request_frees_its_key_and_daily_limit() {
+    void rejecting_operators_refund_frees_its_amount_for_callers_request() {
         RefundIntake limited =
                 StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
         String payment = store.payment();
@@ -121,7 +121,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void balance_reserved_by_unapproved_refund_rejects_other_requests_only_temporarily() {
+    void request_gets_temporary_rejection_while_unapproved_refund_reserves_balance() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
@@ -163,7 +163,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void refund_awaiting_approval_is_listed_and_gets_workflow() {
+    void refund_awaiting_approval_is_listed_for_operators_and_starts_workflow() {
         assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
                 .extracting(Reviews.OpenReview::id)
                 .containsExactly(job);
@@ -287,7 +287,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void approval_does_not_lift_dispute_hold() {
+    void approved_refund_still_waits_while_payment_is_disputed() {
         store.rows.dispute(store.rows.job(job).getPaymentId());
 
         approvals.approve(shown, "bob");
@@ -330,7 +330,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void preview_matches_real_request_but_stores_nothing() {
+    void refund_preview_predicts_result_of_real_request_and_stores_nothing() {
         RefundIntake limited =
                 StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(12_000), Map.of());
         String first = store.payment();

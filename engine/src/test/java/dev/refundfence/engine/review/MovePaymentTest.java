@@ -49,7 +49,7 @@ class MovePaymentTest {
     private final String payment = store.payment();
 
     @Test
-    void moved_payment_keeps_balance_and_changes_owner() {
+    void payment_moved_to_another_caller_keeps_its_refundable_balance() {
         desk.outside(payment, 3_000, true);
         long move = desk.waiting(move());
         assertThat(desk.standing(payment).effect()).isEqualTo("move 100.00 EUR to outlet");
@@ -90,7 +90,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void payment_cannot_move_to_another_caller_until_new_refund_is_cancelled() {
+    void payment_with_open_refund_cannot_move_to_another_caller() {
         long move = desk.waiting(move());
         long refund = store.accepted(payment);
         assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.NOT_APPLICABLE);
@@ -144,7 +144,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void rejects_full_refund_in_batch_after_payment_changes_caller() {
+    void batch_cannot_refund_payment_that_moved_to_another_caller() {
         desk.apply(move());
 
         assertThat(batches.lines(batches.checked(BatchFixture.ANN, List.of(line(null)))))

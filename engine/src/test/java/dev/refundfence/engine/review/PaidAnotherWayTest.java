@@ -52,7 +52,7 @@ public class PaidAnotherWayTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MANUAL_REVIEW", "FAILED", "RETURNED"})
-    void manual_payout_counts_once_and_prevents_sending(RefundState from) {
+    void manually_paid_refund_reduces_balance_once_and_is_never_sent(RefundState from) {
         long job = paid(store, from);
 
         assertThat(store.reviewState(job).choices()).isEmpty();
@@ -75,7 +75,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void late_success_and_manual_payout_are_both_recorded() {
+    void records_both_payouts_when_provider_also_pays_manually_paid_refund() {
         long job = paid(store, RefundState.MANUAL_REVIEW);
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
@@ -104,7 +104,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void pending_retry_blocks_manual_payout_unless_customer_is_owed_both() {
+    void failed_refund_cannot_be_paid_manually_while_another_refund_is_open() {
         long job = desk.failed();
         long later = store.accepted(desk.paymentOf(job));
         assertThat(store.reviewState(job).external().openRefunds())
@@ -118,7 +118,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void manual_payout_proposed_twice_is_counted_once() {
+    void manual_payout_proposed_twice_reduces_refundable_balance_once() {
         long job = desk.failed();
         store.resolutions.reject(desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY)), "no evidence", "bob");
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
@@ -130,7 +130,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void unapproved_manual_payout_blocks_refund_until_dismissed() {
+    void refund_is_not_sent_while_its_manual_payout_is_unapproved() {
         long job = store.moveToReview(store.newClaim()).jobId();
         desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
@@ -151,7 +151,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void unapproved_manual_payout_stays_listed_after_refund_succeeds_late() {
+    void unapproved_manual_payout_still_needs_review_after_provider_pays_refund() {
         long job = desk.failed();
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
 
@@ -162,7 +162,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void pending_refund_blocks_manual_payout() {
+    void refund_pending_at_provider_cannot_be_paid_manually() {
         Fence fence = store.newStartedSend();
         store.storeResponse(fence, NextAction.SEND, new ProviderOutcome.Pending("pr-other", "processing"));
         store.writes.write(fence);

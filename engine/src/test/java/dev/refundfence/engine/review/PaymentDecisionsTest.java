@@ -34,7 +34,7 @@ class PaymentDecisionsTest {
     private final String payment = store.payment();
 
     @Test
-    void unconfirmed_refund_reduces_balance_until_two_operators_dismiss_it() {
+    void refundable_balance_is_restored_when_operators_dismiss_unconfirmed_dashboard_refund() {
         Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
@@ -47,7 +47,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void dismissed_dashboard_refund_can_be_reinstated_only_once() {
+    void operators_can_undo_dismissal_of_dashboard_refund_only_once() {
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 700, true));
         desk.outside(payment, 100, false);
         desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
@@ -60,7 +60,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void rejects_decision_about_record_that_belongs_to_another_payment() {
+    void operator_cannot_dismiss_refund_or_alert_of_another_payment() {
         String other = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
         Details itsCase =
@@ -75,7 +75,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void dismissing_providers_record_of_successful_refund_marks_it_returned() {
+    void succeeded_refund_becomes_returned_when_operators_dismiss_its_payout() {
         long job = desk.succeeded();
         Details booked = ProposalDetails.ofOutflow(
                 store.reviewState(job).outflows().getFirst().id());
@@ -89,7 +89,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void accepted_discrepancy_stays_hidden_until_its_details_change() {
+    void accepted_over_refund_alert_reappears_when_more_is_refunded() {
         desk.outside(payment, 10_200, true);
         assertThat(desk.reasons()).containsExactly("exceeds_captured");
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
@@ -118,7 +118,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void rejected_manual_payout_reduces_balance_until_two_operators_dismiss_it() {
+    void manual_payout_still_reduces_balance_after_approver_rejects_it() {
         store.resolutions.reject(desk.waiting(transfer()), "it was never made", "bob");
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(obstacle(desk.propose(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()))))
@@ -132,7 +132,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void new_dashboard_refund_invalidates_proposed_decision_about_payment() {
+    void proposal_cannot_be_approved_after_new_dashboard_refund_appears() {
         desk.outside(payment, 10_200, true);
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
 
@@ -142,7 +142,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void proposed_decision_can_be_rejected_after_discrepancy_disappears() {
+    void outdated_proposal_can_still_be_rejected() {
         desk.outside(payment, 10_200, true);
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
         desk.outside(payment, 100, true);

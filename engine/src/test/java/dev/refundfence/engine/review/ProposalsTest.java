@@ -74,7 +74,7 @@ class ProposalsTest {
     }
 
     @Test
-    void proposal_takes_effect_only_after_second_approval() {
+    void proposal_takes_effect_only_after_another_operator_approves_it() {
         RefundJobsRecord before = store.rows.job(job);
         long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
 
@@ -91,7 +91,7 @@ class ProposalsTest {
     }
 
     @Test
-    void repeated_proposal_returns_first_result() {
+    void submitting_same_proposal_twice_creates_only_one() {
         Proposal proposal = desk.proposal(job, CONFIRM_SUCCEEDED);
         long id = desk.waiting(proposal);
         assertThat(desk.propose(proposal)).isEqualTo(new AwaitingApproval(id));
@@ -144,7 +144,7 @@ class ProposalsTest {
     }
 
     @Test
-    void two_operators_can_fail_pending_refund_if_provider_has_no_lookup() {
+    void operators_can_mark_pending_refund_failed_if_provider_offers_no_lookup() {
         Fence sent = store.newStartedSend();
         store.storeResponse(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
         store.write(
@@ -177,7 +177,7 @@ class ProposalsTest {
     }
 
     @Test
-    void every_bulk_decision_except_provider_lookup_needs_second_approval() {
+    void bulk_lookup_needs_no_approval_but_bulk_marking_as_failed_does() {
         assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
@@ -190,7 +190,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @CsvSource({"CONFIRM_SUCCEEDED, book 15.00 EUR", "PAID_ANOTHER_WAY, close 15.00 EUR"})
-    void refund_specific_decisions_are_not_allowed_in_bulk(Resolution resolution, String effect) {
+    void unconfirmed_refunds_cannot_be_marked_succeeded_or_manually_paid_in_bulk(Resolution resolution, String effect) {
         Proposal proposal = desk.proposal(job, resolution);
 
         assertThat(obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
@@ -220,7 +220,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void refund_cannot_be_marked_already_paid_in_bulk_if_payment_has_others(boolean isOtherClosed) {
+    void bulk_marking_as_already_paid_is_rejected_if_payment_has_other_refunds(boolean isOtherClosed) {
         long other = desk.inReview(desk.paymentOf(job));
         desk.outside(desk.paymentOf(job), 1_500, true);
         if (isOtherClosed) {
@@ -257,7 +257,7 @@ class ProposalsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"new refund", "evidence", "new attempt", "external refund", "dispute", "proposal", "decision"})
-    void changing_refund_invalidates_decisions_based_on_its_earlier_state(String change) {
+    void proposal_becomes_invalid_when_refund_or_its_payment_changes(String change) {
         long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
         Proposal fromOpenPage = desk.proposal(job, LOOK_UP_AGAIN);
 
@@ -293,7 +293,7 @@ class ProposalsTest {
     }
 
     @Test
-    void rejects_decision_that_carries_version_of_another_refund() {
+    void proposal_is_rejected_if_its_version_token_belongs_to_another_refund() {
         Proposal mine = desk.proposal(job, LOOK_UP_AGAIN);
         Subject other = new Subject.OfRefund(store.rows.key(desk.inReview()));
 
@@ -321,7 +321,7 @@ class ProposalsTest {
     }
 
     @Test
-    void unconfigured_provider_allows_no_decisions() {
+    void operators_cannot_resolve_refund_whose_provider_is_not_configured() {
         Resolutions elsewhere = new Resolutions(
                 store.transactions,
                 provider -> null,

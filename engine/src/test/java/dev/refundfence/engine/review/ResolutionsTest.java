@@ -45,7 +45,7 @@ class ResolutionsTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     @Test
-    void confirming_success_records_refund_and_notifies_caller() {
+    void operators_marking_refund_succeeded_updates_balance_and_notifies_caller() {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
@@ -65,7 +65,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void success_event_reports_actual_amount() {
+    void success_event_includes_both_requested_and_actually_paid_amounts() {
         long job = desk.inReview();
 
         desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_000L)));
@@ -80,7 +80,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void decision_must_match_amount_confirmed_by_provider() {
+    void operator_cannot_enter_amount_other_than_what_provider_paid() {
         long job = desk.paidInReview(1_400);
 
         assertThat(Stream.of(null, 1_500L, 1_399L))
@@ -93,7 +93,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void rejects_provider_refund_id_of_another_refund_or_payment() {
+    void operator_cannot_enter_provider_refund_id_that_belongs_to_another_refund() {
         String other = store.payment();
         desk.outside(other, 1_500, true);
         long job = desk.inReview();
@@ -109,7 +109,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void approval_fails_if_provider_refund_id_was_taken() {
+    void approval_fails_if_another_refund_got_same_provider_id_meanwhile() {
         long job = desk.inReview();
         long other = desk.inReview();
         long waiting =
@@ -120,7 +120,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void confirming_failure_releases_reserved_amount() {
+    void marking_refund_failed_makes_its_amount_refundable_again() {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
@@ -134,7 +134,7 @@ class ResolutionsTest {
 
     @ParameterizedTest
     @CsvSource({"LOOK_UP_AGAIN, reconcile", "SEND_AGAIN, send"})
-    void operators_lookup_or_resend_runs_immediately_and_keeps_amount_reserved(Resolution resolution, String action) {
+    void lookup_or_resend_requested_by_operator_can_start_immediately(Resolution resolution, String action) {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, resolution));
@@ -149,7 +149,7 @@ class ResolutionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CONFIRM_SUCCEEDED", "SEND_AGAIN"})
-    void rejects_decision_while_provider_may_still_process_refund(Resolution resolution) {
+    void operator_cannot_resolve_refund_while_request_may_still_reach_provider(Resolution resolution) {
         long job = desk.inReview();
         long waiting = desk.waiting(desk.proposal(job, resolution));
         store.rows.backdateSends(job, "50 MINUTE");
@@ -172,7 +172,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void old_idempotency_key_allows_resend_if_nothing_reached_provider() {
+    void operator_can_resend_after_key_expiry_if_provider_was_never_reached() {
         Fence fence = store.newStartedSend();
         store.storeResultWithoutResponse(fence, new ProviderOutcome.NotSent("connection refused"));
         long job = store.moveToReview(fence).jobId();
@@ -200,7 +200,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void marking_refund_already_paid_can_be_undone_if_other_payout_is_dismissed() {
+    void refund_marked_already_paid_needs_review_if_dashboard_refund_is_dismissed() {
         long job = possibleDuplicate();
         String payment = desk.paymentOf(job);
         Details external = ProposalDetails.ofOutflow(
@@ -221,7 +221,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void marking_refund_already_paid_requires_another_confirmed_payout() {
+    void unconfirmed_dashboard_refund_is_not_enough_to_mark_refund_already_paid() {
         long job = desk.failed();
         desk.outside(desk.paymentOf(job), 1_500, false);
 

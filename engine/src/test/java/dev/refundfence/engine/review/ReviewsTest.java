@@ -50,7 +50,7 @@ class ReviewsTest {
     private final RefundQueries refunds = new RefundQueries(store.transactions);
 
     @Test
-    void review_is_listed_with_its_reason_and_its_age() {
+    void review_queue_shows_why_and_how_long_refund_has_waited() {
         ExpectedVersion review = store.inReview();
         store.rows.execute(
                 "UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 2 HOUR WHERE id = " + review.jobId());
@@ -65,7 +65,7 @@ class ReviewsTest {
     }
 
     @Test
-    void review_shows_proposed_decision_only_while_it_is_valid() {
+    void review_queue_stops_showing_proposal_once_it_is_outdated() {
         ExpectedVersion review = store.inReview();
         long proposed = desk.waiting(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
         assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed);
@@ -75,7 +75,7 @@ class ReviewsTest {
     }
 
     @Test
-    void failed_refund_is_listed_if_provider_later_confirms_success() {
+    void failed_refund_enters_review_queue_if_provider_later_confirms_success() {
         long job = desk.failed();
         store.storeWebhook(job, new Succeeded("pr-" + job), false);
         assertThat(desk.reasons()).isEmpty();
@@ -108,7 +108,7 @@ class ReviewsTest {
     }
 
     @Test
-    void refund_with_several_problems_is_listed_once() {
+    void refund_with_several_problems_appears_once_in_review_queue() {
         long id = desk.waiting(desk.proposal(desk.inReview(), PAID_ANOTHER_WAY));
 
         assertThat(desk.listed())
@@ -117,7 +117,7 @@ class ReviewsTest {
     }
 
     @Test
-    void payment_with_discrepancy_is_listed_with_amount_and_proposed_decision() {
+    void review_queue_shows_over_refunded_payment_with_excess_amount() {
         String payment = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 10_200, true));
 
@@ -150,7 +150,7 @@ class ReviewsTest {
     }
 
     @Test
-    void proposal_outside_any_review_is_listed_until_decided() {
+    void proposal_awaiting_approval_stays_in_review_queue_until_decided() {
         long job = desk.failed();
         String payment = desk.paymentOf(job);
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 1_500, true));
@@ -167,7 +167,7 @@ class ReviewsTest {
     }
 
     @Test
-    void pagination_returns_no_duplicates() {
+    void paging_through_review_queue_returns_each_refund_once() {
         List<Long> made = List.of(
                 store.inReview().jobId(),
                 store.inReview().jobId(),
@@ -184,7 +184,7 @@ class ReviewsTest {
     }
 
     @Test
-    void filters_by_reason_and_provider() {
+    void review_queue_can_be_filtered_by_reason_and_provider() {
         ExpectedVersion review = store.inReview();
         assertThat(all("outcome_unknown")).anyMatch(open -> open.id() == review.jobId());
         assertThat(all("amount_mismatch")).noneMatch(open -> open.id() == review.jobId());
@@ -219,7 +219,7 @@ class ReviewsTest {
     }
 
     @Test
-    void unprocessed_provider_observation_is_shown_as_unread() {
+    void refund_details_mark_unprocessed_webhook_as_unread() {
         Fence fence = store.newStartedSend();
         store.storeWebhook(fence.jobId(), StoreFixture.succeeded(fence), false);
         assertThat(refunds.details(store.rows.key(fence.jobId())).evidence())
@@ -228,7 +228,7 @@ class ReviewsTest {
     }
 
     @Test
-    void provider_observation_about_unknown_refund_is_listed_as_unmatched() {
+    void webhook_about_unknown_refund_is_listed_as_unmatched() {
         String words = "x".repeat(Reviews.MAX_PAYLOAD_LENGTH + 1);
         ProviderEvent event = new ProviderEvent(
                 "stranger-" + UUID.randomUUID(),

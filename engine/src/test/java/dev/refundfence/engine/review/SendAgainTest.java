@@ -57,7 +57,7 @@ class SendAgainTest {
     }
 
     @Test
-    void old_idempotency_key_allows_resend_if_all_attempts_were_declined() {
+    void operator_can_resend_after_key_expiry_if_every_attempt_was_declined() {
         ExpectedVersion review = store.moveToReview(store.rejected());
         store.rows.advanceTime(review.jobId(), "3 DAY");
         assertThat(obstacle(sendAgain(review, StoreFixture.CONTRACT)))

@@ -91,7 +91,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void refund_without_second_approval_is_sent_and_audited() {
+    void operator_can_refund_within_limit_without_approval_and_is_audited() {
         ValidRefundRequest request = seen(payment, 5_000);
 
         assertThat(brief(intake.accept(request, new Requester.Operator("ann")))).isEqualTo(ALONE);
@@ -104,7 +104,7 @@ class SingleOperatorLimitsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SEND_AGAIN", "CONFIRM_SUCCEEDED", "CONFIRM_NOTHING_MOVED", "PAID_ANOTHER_WAY"})
-    void decision_without_second_approval_is_applied_and_audited(Resolution resolution) {
+    void operator_can_resolve_small_refund_without_approval_and_is_audited(Resolution resolution) {
         long job = desk.inReview(payment);
         assertThat(announced(job, resolution)).isEqualTo(ALONE);
 
@@ -114,7 +114,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void splitting_amount_or_switching_account_cannot_bypass_limit() {
+    void per_payment_limit_adds_up_refunds_from_all_operators() {
         assertThat(List.of(refund(payment, 5_001), refund(payment, 3_000), refund(payment, 1_999)))
                 .containsExactly(WAITS, ALONE, ALONE);
         String other = store.payment();
@@ -126,7 +126,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void daily_limit_covers_all_actions_and_resets_at_midnight() {
+    void refunds_and_review_decisions_share_daily_limit_that_resets_each_day() {
         refund(payment, 5_000);
         refund(store.payment(), 5_000);
         decide(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED));
@@ -143,7 +143,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void clicking_twice_makes_one_refund_and_counts_once() {
+    void double_click_creates_one_refund_and_counts_once_toward_limit() {
         ValidRefundRequest request = seen(payment, 2_000);
         Proposal transfer = transfer(store.payment(), 2_000);
         intake.preview(request, "ann");
@@ -171,7 +171,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void zero_balance_during_dispute_does_not_bypass_approval() {
+    void refund_needs_approval_while_dispute_leaves_nothing_refundable() {
         var at = store.payments
                 .find(StoreFixture.SHOP, payment)
                 .orElseThrow()
@@ -208,7 +208,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void operator_cannot_confirm_own_payout_that_awaits_approval() {
+    void operator_cannot_approve_own_manual_payout_even_within_limit() {
         resolutions.propose(transfer(payment, 2_000), DecisionMode.SINGLE_WITH_APPROVAL);
         long transfer = desk.standing(payment).outflows().getLast().id();
 
@@ -227,7 +227,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void concurrent_instances_share_daily_limit() {
+    void concurrent_refunds_on_two_servers_share_one_daily_limit() {
         refund(store.payment(), 5_000);
         ValidRefundRequest here = seen(payment, 4_000);
         ValidRefundRequest there = seen(store.payment(), 4_000);
@@ -256,14 +256,14 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void marking_refund_failed_does_not_restore_limit() {
+    void amount_that_operator_marks_failed_counts_toward_per_payment_limit() {
         decide(desk.proposal(desk.inReview(payment), CONFIRM_NOTHING_MOVED));
 
         assertThat(List.of(refund(payment, 3_501), refund(payment, 3_500))).containsExactly(WAITS, ALONE);
     }
 
     @Test
-    void operator_resolving_own_refund_is_not_charged_against_limit_twice() {
+    void requesting_and_then_resolving_same_refund_counts_once_toward_limit() {
         ValidRefundRequest request = seen(payment, 4_000);
         intake.accept(request, new Requester.Operator("ann"));
         long job = store.rows.jobId(request.key());
@@ -289,14 +289,14 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void full_refund_counts_its_actual_amount() {
+    void full_refund_needs_approval_if_remaining_balance_exceeds_limit() {
         assertThat(List.of(payment, store.payment(5_000, "EUR")))
                 .map(id -> brief(intake.accept(StoreFixture.request(id, 1).asAll(0), new Requester.Operator("ann"))))
                 .containsExactly(WAITS, ALONE);
     }
 
     @Test
-    void batch_lines_and_bulk_decisions_need_second_approval() {
+    void batch_refunds_and_bulk_decisions_need_approval_even_within_limit() {
         var terms = new Requester.Batch(1, "ann", false);
 
         var line = StoreFixture.request(payment, 100);
@@ -308,7 +308,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void refund_over_callers_daily_limit_does_not_use_operators_limit() {
+    void refund_rejected_by_callers_daily_limit_does_not_use_up_operators_limit() {
         RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
         limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
@@ -328,14 +328,14 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void decision_submitted_for_approval_waits_for_approver() {
+    void operator_can_ask_for_approval_even_within_limit() {
         assertThat(List.of(transfer(payment, 100), desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED)))
                 .map(proposal -> outcome(resolutions.propose(proposal, DecisionMode.SINGLE_WITH_APPROVAL)))
                 .containsOnly(WAITS);
     }
 
     @Test
-    void moving_small_payment_needs_second_approval() {
+    void moving_payment_to_another_caller_needs_approval_even_within_limit() {
         Details toOutlet = Details.forMoveTo(new Caller("outlet"));
 
         assertThat(decide(desk.proposal(store.payment(100, "EUR"), Resolution.MOVE_PAYMENT, toOutlet)))
@@ -343,7 +343,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void refund_needs_second_approval_if_provider_payment_id_changes_later() {
+    void small_refund_needs_approval_after_provider_payment_id_is_changed() {
         ValidRefundRequest request = seen(payment, 100);
         intake.accept(request, new Requester.Operator("ann"));
 
@@ -353,7 +353,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void entering_small_amount_for_large_refund_does_not_bypass_limit() {
+    void operator_cannot_avoid_approval_by_understating_large_refunds_amount() {
         ValidRefundRequest large = StoreFixture.request(payment, 5_001);
         intake.accept(large);
         long job =
@@ -383,7 +383,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void dismissing_dashboard_refund_and_refunding_again_both_count_toward_limit() {
+    void dismissing_dashboard_refund_counts_toward_per_payment_limit() {
         long outflow = desk.outside(payment, 2_000, true);
 
         assertThat(List.of(
@@ -395,7 +395,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void application_database_user_cannot_erase_recorded_actions() {
+    void application_database_user_cannot_delete_log_of_single_operator_actions() {
         assertThatThrownBy(() -> store.rows.execute("DELETE FROM acts_alone")).hasStackTraceContaining("denied");
     }
 

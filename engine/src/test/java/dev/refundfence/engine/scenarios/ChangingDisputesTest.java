@@ -25,7 +25,7 @@ class ChangingDisputesTest extends ReadablePayment {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     @Test
-    void dispute_lost_twice_counts_newest_amount() {
+    void dispute_lost_twice_reduces_balance_by_latest_amount_only() {
         Instant start = Instant.parse("2026-01-01T00:00:00Z");
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, start));
@@ -40,7 +40,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void dispute_won_and_lost_simultaneously_is_checked_with_provider() {
+    void provider_is_queried_when_won_and_lost_webhooks_have_same_timestamp() {
         Instant second = Instant.parse("2026-01-01T00:00:00Z");
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
@@ -85,7 +85,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void dispute_loss_with_old_timestamp_is_checked_with_provider() {
+    void provider_is_queried_when_old_webhook_says_won_dispute_was_lost() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.WON));
         hint(0);
@@ -100,7 +100,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void reopened_dispute_holds_refunds_until_it_closes() {
+    void reopened_dispute_marks_payment_disputed_until_it_closes_again() {
         report(Dispute.Status.OPEN, 0);
         report(Dispute.Status.WON, 1);
         disputes = List.of(dispute(Dispute.Status.OPEN));
@@ -138,7 +138,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void fetched_dispute_status_overrides_webhook_without_timestamp() {
+    void dispute_status_fetched_from_provider_overrides_undated_webhook() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         disputes = List.of(dispute(Dispute.Status.WON));
 
@@ -149,7 +149,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_chargeback_counts_again_when_caller_repeats_it() {
+    void dismissed_chargeback_reduces_balance_again_when_caller_reports_it_again() {
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.entries()).containsExactly("confirmed 1000");
@@ -162,7 +162,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dismissed_chargeback_is_still_checked_with_provider(boolean afterAWin) {
+    void chargeback_dismissed_by_operators_is_restored_if_provider_confirms_it(boolean afterAWin) {
         if (afterAWin) {
             report(Dispute.Status.LOST, 0);
             report(Dispute.Status.WON, 1);
@@ -178,7 +178,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void repeated_old_win_does_not_reverse_second_chargeback() {
+    void redelivered_dispute_won_webhook_does_not_undo_later_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.importChargeback(
@@ -190,7 +190,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void late_webhook_for_won_dispute_does_not_hide_second_chargeback() {
+    void chargeback_stays_if_provider_contradicts_late_dispute_won_webhook() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
 
@@ -201,7 +201,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_provider_response_does_not_hide_second_chargeback() {
+    void outdated_response_saying_dispute_was_won_does_not_undo_later_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.lookUp();
@@ -216,7 +216,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_read_does_not_hide_reopened_dispute() {
+    void payment_stays_disputed_despite_outdated_response_saying_dispute_was_won() {
         report(Dispute.Status.OPEN, 0);
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
@@ -227,7 +227,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void old_dispute_webhook_with_different_amount_is_checked_with_provider() {
+    void provider_is_queried_when_old_webhook_shows_different_chargeback_amount() {
         books.show(dispute(Dispute.Status.LOST));
         var grown = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(5_000, "EUR"), START);
         disputes = List.of(grown);
@@ -239,7 +239,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void reopened_dispute_with_old_timestamp_is_checked_with_provider() {
+    void provider_is_queried_when_old_webhook_says_won_dispute_is_open() {
         books.show(dispute(Dispute.Status.WON));
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
@@ -262,7 +262,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void chargeback_moves_to_payment_that_provider_reports(boolean registered) {
+    void chargeback_recorded_on_wrong_payment_is_removed_when_provider_corrects_it(boolean registered) {
         var other = new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, "not-" + provider.name);
         if (registered) {
             store.paymentIntake.register(new Payment(StoreFixture.SHOP, other.providerPaymentId(), other, THIRTY));
@@ -277,7 +277,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_overrides_settlement_file_on_which_payment_was_charged_back() {
+    void chargeback_in_settlement_file_is_ignored_if_provider_names_another_payment() {
         loseOnOtherPayment();
 
         chargeBack();
@@ -303,7 +303,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_chargeback_counts_again_if_provider_reports_different_amount() {
+    void dismissed_chargeback_is_restored_if_provider_reports_different_amount() {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
@@ -318,7 +318,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void repeated_old_loss_does_not_close_newer_dispute() {
+    void caller_reporting_old_chargeback_again_does_not_close_newer_dispute() {
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.balance().disputed()).isFalse();
@@ -344,7 +344,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dismissed_chargeback_counts_again_when_dispute_is_lost_again(boolean readFirst) {
+    void dismissed_chargeback_is_restored_when_dispute_is_lost_again(boolean readFirst) {
         report(Dispute.Status.LOST, 0);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         if (readFirst) {

@@ -39,7 +39,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_dispute_as_won_releases_refund_after_second_approval() {
+    void waiting_refund_is_sent_after_operators_close_dispute_as_won() {
         var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
@@ -51,7 +51,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void audit_log_records_amount_for_both_operators() {
+    void audit_log_shows_disputed_amount_for_both_proposer_and_approver() {
         store.decide(closing("dp", null));
 
         List<Long> amounts = store.transactions.read(sql -> sql.select(OPERATOR_ACTIONS.AMOUNT_MINOR)
@@ -62,7 +62,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void held_refund_needs_review_after_dispute_closes_with_partial_chargeback() {
+    void waiting_refund_needs_review_after_operators_close_dispute_as_lost() {
         store.decide(closing("dp", 3_000L));
 
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -70,7 +70,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_can_close_dispute_as_lost_despite_earlier_open_webhooks() {
+    void operators_can_close_dispute_as_lost_although_webhook_said_open() {
         books.importChargeback(
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         report(Dispute.Status.OPEN, 1);
@@ -81,7 +81,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_dispute_as_lost_flags_chargeback_already_reported_by_caller() {
+    void closing_dispute_as_lost_flags_callers_chargeback_as_possible_duplicate() {
         store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
 
         store.decide(closing("dp", 3_000L));
@@ -113,7 +113,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_dispute_cannot_be_approved_after_new_webhook_arrives() {
+    void proposal_to_close_dispute_cannot_be_approved_after_new_webhook() {
         var proposed = (ResolutionResult.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         report(Dispute.Status.OPEN, 1);
@@ -122,7 +122,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_dispute_does_not_lift_hold_set_by_caller() {
+    void refund_keeps_waiting_after_dispute_closes_if_caller_marked_payment_disputed() {
         store.disputes.setDisputed(SHOP, provider.name, true);
         assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);

@@ -49,7 +49,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_made_while_fetching_payment_stops_retry() {
+    void refund_is_not_retried_if_dashboard_refund_appears_while_fetching_payment() {
         long job = books.accept(3_000);
         rejection = new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
         turn(job);
@@ -81,7 +81,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_read_does_not_close_reopened_dispute() {
+    void outdated_provider_response_does_not_close_reopened_dispute() {
         tell(Dispute.Status.OPEN, 60);
         tell(Dispute.Status.WON, 30);
         readsAfter(2);
@@ -94,7 +94,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_read_does_not_reduce_chargeback() {
+    void outdated_provider_response_does_not_lower_chargeback_amount() {
         tell(Dispute.Status.LOST, 0);
         var smaller = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(1_000, "EUR"), null);
 
@@ -104,7 +104,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_read_does_not_reverse_chargeback_confirmed_by_operators() {
+    void outdated_provider_response_does_not_undo_chargeback_confirmed_by_operators() {
         tell(Dispute.Status.LOST, 60);
         tell(Dispute.Status.WON, 30);
         disputes = List.of(dispute(Dispute.Status.WON));
@@ -119,7 +119,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void new_chargeback_stops_send_that_operators_allowed() {
+    void approved_refund_is_not_sent_if_new_chargeback_arrives() {
         tell(Dispute.Status.LOST, 60);
         long job = books.accept(2_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -135,7 +135,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void second_chargeback_makes_open_review_page_outdated() {
+    void second_chargeback_invalidates_review_page_that_operator_has_open() {
         tell(Dispute.Status.LOST, 60);
         String seen = version();
 
@@ -145,7 +145,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void any_refund_webhook_makes_open_review_page_outdated() {
+    void refund_webhook_invalidates_review_page_that_operator_has_open() {
         turn(books.accept(3_000));
         String seen = version();
 

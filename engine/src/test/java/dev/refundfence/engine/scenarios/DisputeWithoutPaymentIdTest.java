@@ -17,7 +17,7 @@ class DisputeWithoutPaymentIdTest extends ReadablePayment {
     /** The digits are the events in the order of their arrival: opened, lost, won and lost again. */
     @ParameterizedTest
     @ValueSource(strings = {"0123", "3210", "1230", "3120"})
-    void newest_dispute_result_counts_in_any_event_order(String order) {
+    void latest_dispute_result_applies_whatever_order_webhooks_arrive_in(String order) {
         List<Dispute.Status> statuses =
                 List.of(Dispute.Status.OPEN, Dispute.Status.LOST, Dispute.Status.WON, Dispute.Status.LOST);
 

@@ -30,7 +30,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3490, manual_review", "6000, manual_review", "6001, succeeded"})
-    void refund_needs_review_if_dashboard_refund_covers_half_of_it(long minor, String state) {
+    void refund_needs_review_if_dashboard_refund_paid_at_least_half_its_amount(long minor, String state) {
         refundInDashboard();
 
         assertThat(turn(books.accept(minor))).isEqualTo(state);
@@ -39,7 +39,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void shops_own_refunds_are_not_duplicates() {
+    void two_equal_refunds_requested_by_same_caller_are_both_paid() {
         turn(books.accept(3_000));
         turn(books.accept(3_000));
 
@@ -47,7 +47,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_that_caller_knew_about_is_not_duplicate() {
+    void refund_is_sent_if_caller_knew_about_earlier_dashboard_refund() {
         refundInDashboard();
 
         turn(requestHavingSeen(Requester.SHOP, 3_000, 7_000));
@@ -57,7 +57,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_that_caller_did_not_know_about_triggers_review() {
+    void refund_needs_review_if_caller_did_not_know_about_dashboard_refund() {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, 3_000, 7_000);
         refundInDashboard();
@@ -66,7 +66,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void refunds_shown_to_operator_are_not_duplicates() {
+    void operators_refund_is_sent_if_operator_saw_earlier_equal_refund() {
         turn(books.accept(3_000));
 
         turn(requestHavingSeen(DESK, 3_000, 7_000));
@@ -76,26 +76,26 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void approval_does_not_skip_duplicate_check() {
+    void approved_refund_still_needs_review_if_it_may_be_duplicate() {
         assertPossibleDuplicate(books.askAsOperator(3_000, () -> turn(books.accept(3_000))));
     }
 
     @Test
-    void shop_refund_needs_review_after_similar_refund_by_operator() {
+    void callers_refund_needs_review_after_operator_refunded_similar_amount() {
         turn(books.askAsOperator(3_000));
 
         assertPossibleDuplicate(books.accept(3_490));
     }
 
     @Test
-    void two_operator_requests_can_duplicate_each_other() {
+    void second_equal_refund_by_operator_is_flagged_as_possible_duplicate() {
         turn(books.askAsOperator(3_000));
 
         assertPossibleDuplicate(books.askAsOperator(3_000));
     }
 
     @Test
-    void refund_waits_in_review_until_operator_cancels_similar_refund() {
+    void possible_duplicate_is_sent_once_operator_cancels_the_other_refund() {
         long desk = requestHavingSeen(DESK, 3_000, 10_000);
         long shop = books.accept(3_000);
         assertPossibleDuplicate(shop);
@@ -107,7 +107,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void retry_after_failure_and_dashboard_refund_needs_review() {
+    void retry_of_failed_refund_needs_review_if_dashboard_refund_exists() {
         failed();
         rejection = null;
         refundInDashboard();
@@ -130,7 +130,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3000, 0", "3490, 490"})
-    void refund_marked_already_paid_stays_in_inbox_if_customer_underpaid(long minor, long difference) {
+    void refund_marked_already_paid_needs_attention_if_customer_received_less(long minor, long difference) {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, minor, 7_000);
         refundInDashboard();
@@ -143,7 +143,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_if_refund_marked_already_paid_is_returned() {
+    void operator_is_alerted_if_dashboard_refund_that_replaced_ours_is_returned() {
         alreadyPaid(3_490);
         turn(requestHavingSeen(DESK, 490, 7_000));
 
@@ -155,7 +155,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void later_refund_does_not_hide_that_dashboard_refund_failed() {
+    void alerts_when_dashboard_refund_that_replaced_ours_fails_despite_later_refund() {
         alreadyPaid(3_000);
         assertThat(turn(requestHavingSeen(DESK, 4_000, 7_000))).isEqualTo("succeeded");
 
@@ -176,7 +176,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_is_not_mistaken_for_known_refund_since_cancelled() {
+    void dashboard_refund_is_flagged_even_if_operator_saw_equal_cancelled_refund() {
         long shop = books.accept(3_000);
         long desk = requestHavingSeen(DESK, 3_000, 7_000);
         store.cancels.cancel(store.rows.key(shop));
@@ -187,7 +187,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void duplicate_check_waived_for_manual_payout_still_applies_to_send() {
+    void resend_is_checked_for_duplicates_although_operators_dismissed_earlier_warning() {
         turn(books.accept(3_000));
         long job = books.accept(3_000);
         putInReview(job);
@@ -200,7 +200,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_checked_before_refund_is_marked_already_paid() {
+    void refund_cannot_be_marked_already_paid_if_dashboard_refund_has_failed() {
         long job = failed();
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
@@ -242,7 +242,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void review_ends_when_external_refund_is_returned() {
+    void possible_duplicate_is_sent_once_dashboard_refund_fails() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -281,7 +281,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"1500, [paid_twice]", "1499, []"})
-    void later_dashboard_refund_of_half_our_amount_alerts_operator(long minor, String cases) {
+    void operator_is_alerted_if_later_dashboard_refund_is_at_least_half_ours(long minor, String cases) {
         turn(books.accept(3_000));
 
         books.tell(provider.event(provider.make(null, minor), DashboardProvider.Form.FULL));
@@ -304,7 +304,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_after_operator_replaced_failed_refund_raises_alert() {
+    void operator_is_alerted_if_failed_refund_is_redone_at_desk_and_dashboard() {
         failed();
         rejection = null;
         assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");

@@ -45,7 +45,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void lookup_corrects_wrong_payment_and_amount() {
+    void provider_lookup_corrects_wrong_payment_and_amount_in_settlement_file() {
         books.register();
         store.paymentIntake.register(new Payment(
                 SHOP, "wrong", new Payment.ProviderRef(LEDGER, provider.name, "wrong"), new Money(900, "EUR")));
@@ -60,7 +60,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void later_settlement_file_reassigns_refund_only_if_payment_was_unknown() {
+    void later_settlement_file_moves_refund_only_if_its_payment_was_unknown() {
         String id = provider.make(null, 3_000).id;
         books.register().importLine(line(id, "unknown", "charge-unknown"));
         store.paymentIntake.register(new Payment(
@@ -77,7 +77,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void settlement_line_with_only_charge_id_is_looked_up() {
+    void refund_listed_with_only_charge_id_is_matched_by_asking_provider() {
         books.register().importLine(line(provider.make(null, 3_000).id, "charge-" + provider.name));
         silent = true;
         books.lookUp();
@@ -89,7 +89,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void our_failed_refund_is_not_counted_as_external() {
+    void our_failed_refund_in_settlement_file_is_not_mistaken_for_dashboard_refund() {
         long job = books.register().accept(3_000);
         DashboardProvider.Refund ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         ours.status = Status.FAILED;

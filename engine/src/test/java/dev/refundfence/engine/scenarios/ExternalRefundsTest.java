@@ -87,7 +87,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void refund_of_unregistered_payment_stays_unmatched_until_registration() {
+    void dashboard_refund_reduces_balance_once_its_payment_is_registered() {
         byHand(3_000);
         books.importLine(provider.event(provider.make(null, 500), Form.FULL).refund());
         assertThat(books.lookUp()).isFalse();
@@ -101,7 +101,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void concurrent_webhook_and_registration_are_matched() {
+    void dashboard_refund_is_recorded_if_webhook_arrives_during_payment_registration() {
         for (int round = 0; round < 15; round++) {
             DashboardProvider other = new DashboardProvider(provider.name + "-" + round);
             OnePayment payment = new OnePayment(store, other);
@@ -114,7 +114,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void same_payment_id_in_another_account_is_separate() {
+    void ignores_refund_of_same_payment_id_in_another_provider_account() {
         books.inbox.store(Reports.webhooks(LEDGER, "before", false), provider.event(provider.make(null, 1), Form.FULL));
         books.register();
         books.inbox.store(Reports.webhooks(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
@@ -132,7 +132,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void our_refund_reported_without_key_is_not_external() {
+    void our_refund_is_recognized_even_if_webhook_omits_idempotency_key() {
         losesResponses = true;
         long job = books.register().accept(3_000);
         books.turn(job);
@@ -148,7 +148,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void later_refund_of_different_amount_is_sent() {
+    void refund_is_sent_despite_earlier_much_smaller_dashboard_refund() {
         books.register();
         byHand(3_000);
         books.lookUp();
@@ -159,7 +159,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void operator_can_link_dashboard_refund_only_if_amount_and_payment_match() {
+    void operator_can_mark_refund_paid_only_by_matching_dashboard_refund() {
         long job = books.register().accept(3_000);
         Refund same = byHand(3_000);
         Refund larger = byHand(4_000);
@@ -185,7 +185,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void operator_cannot_link_unconfirmed_refund_with_other_amount_or_payment() {
+    void operator_cannot_mark_refund_paid_by_mismatched_unconfirmed_refund() {
         long job = books.register().accept(500);
         byHand(500);
         books.lookUp();
@@ -214,7 +214,7 @@ class ExternalRefundsTest {
 
     /** It once did, and with hundreds of refunds those reads delayed every response, so that more webhooks came first. */
     @Test
-    void webhook_before_response_does_not_cause_extra_payment_fetch() {
+    void webhook_arriving_before_providers_response_causes_no_extra_payment_lookup() {
         long first = books.register().accept(3_000);
         losesResponses = true;
         books.turn(first);
@@ -232,7 +232,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void late_success_response_does_not_erase_earlier_failure_webhook() {
+    void failure_webhook_is_still_verified_after_late_success_response() {
         Fence fence = store.newClaim();
         String id = "pr-" + fence.jobId();
         Reports.hint(store, new ReportedRefund(id, List.of(), null, Status.FAILED));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class HiddenChangesTest extends ReadablePayment {
     @Test
-    void slow_success_response_does_not_hide_that_refund_is_pending_again() {
+    void operator_is_alerted_if_refund_reverts_to_pending_during_lookup() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -36,7 +36,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void late_success_webhook_does_not_hide_that_refund_is_pending_again() {
+    void operator_is_alerted_if_refund_reverts_to_pending_despite_late_success_webhook() {
         duringSend = () -> {
             var refund = provider.refunds.getFirst();
             var older = provider.event(refund, DashboardProvider.Form.FULL);
@@ -76,7 +76,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void checking_dashboard_refund_reveals_that_our_refund_was_returned() {
+    void our_returned_refund_is_detected_while_verifying_dashboard_refund() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -87,7 +87,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_reported_as_returned_is_left_out_of_expected_total() {
+    void expected_refunded_total_excludes_refund_that_webhook_reported_failed() {
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
@@ -98,7 +98,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void unreachable_payment_is_still_polled_after_operators_accept_alert() {
+    void payment_is_still_polled_after_operators_dismiss_alert_about_failed_lookups() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -121,7 +121,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_whenever_succeeded_refund_is_listed_as_pending() {
+    void operator_is_alerted_each_time_succeeded_refund_reverts_to_pending() {
         turn(books.accept(3_000));
 
         for (Status status : List.of(Status.PENDING, Status.SUCCEEDED, Status.PENDING)) {
@@ -135,7 +135,7 @@ class HiddenChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"PENDING", "FAILED"})
-    void send_waits_for_lookup_of_possibly_returned_refund(ReportedRefund.Status reported) {
+    void new_refund_waits_while_earlier_refunds_possible_failure_is_verified(ReportedRefund.Status reported) {
         turn(books.accept(3_000));
         var first = provider.refunds.getFirst();
         books.tell(provider.event("late", first, reported, DashboardProvider.Form.FULL));

@@ -43,7 +43,7 @@ class IdempotencyKeyExpiryTest {
     }
 
     @Test
-    void expired_idempotency_key_needs_review_instead_of_resend() {
+    void refund_needs_review_instead_of_resend_once_idempotency_key_expires() {
         long job = toBeSentAgain();
         store.rows.advanceTime(job, "1 DAY");
         Fence late = claimed(job, NextAction.SEND);
@@ -53,7 +53,7 @@ class IdempotencyKeyExpiryTest {
     }
 
     @Test
-    void refund_is_not_resent_if_key_expired_during_pause() {
+    void refund_is_not_resent_if_key_expired_while_sending_was_paused() {
         long job = toBeSentAgain();
         store.rows.pauseSends("maintenance");
         try {

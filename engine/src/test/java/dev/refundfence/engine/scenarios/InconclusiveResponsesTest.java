@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InconclusiveResponsesTest extends ReadablePayment {
 
     @Test
-    void interrupted_payment_fetch_is_retried_if_refunded_total_dropped() {
+    void failed_payment_lookup_is_retried_if_it_showed_lower_refunded_total() {
         long paid = books.accept(3_000);
         assertThat(turn(paid)).isEqualTo("succeeded");
         answer = new PaymentRead.NoResponse(
@@ -40,7 +40,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void unexplained_refunded_total_reduces_balance_until_operators_dismiss_it() {
+    void extra_amount_in_providers_refunded_total_reduces_balance_until_dismissed() {
         var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
         answer = new PaymentRead.Described(
                 new Money(OnePayment.CAPTURED, "EUR"),
@@ -90,7 +90,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void returned_refund_is_detected_even_if_providers_list_is_truncated() {
+    void returned_refund_is_detected_even_if_provider_lists_only_some_refunds() {
         long paid = books.accept(3_000);
         turn(paid);
         provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
@@ -105,7 +105,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(longs = {500, 3_500, 4_000})
-    void polling_fetches_payment_only_if_providers_refunded_total_differs(long total) {
+    void payment_is_fetched_only_if_providers_refunded_total_differs_from_ours(long total) {
         boolean cameBack = total == 500;
         long paid = books.accept(3_000);
         turn(paid);
@@ -124,7 +124,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void double_refund_is_flagged_before_provider_verifies_manually_confirmed_refund() {
+    void dashboard_refund_after_operators_marked_ours_succeeded_raises_double_refund_alert() {
         rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
@@ -147,7 +147,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_if_entered_id_is_not_a_refund() {
+    void alerts_if_provider_says_id_entered_by_operator_is_not_a_refund() {
         rejection = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -160,7 +160,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void reversal_of_unknown_chargeback_is_checked_once_payment_is_registered() {
+    void reversal_of_unknown_chargeback_is_verified_once_its_payment_is_registered() {
         String late = provider.name + "-late";
         disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
         books.importChargeback(
@@ -175,7 +175,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void reversal_of_unknown_chargeback_is_checked_with_provider() {
+    void provider_is_queried_when_settlement_file_reverses_unknown_chargeback() {
         disputes = List.of(dispute(Dispute.Status.LOST));
         books.importChargeback(new ReportedRefund(
                 "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
@@ -186,7 +186,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void chargeback_reversal_for_won_dispute_is_checked_with_provider() {
+    void provider_is_queried_when_settlement_file_reverses_chargeback_of_won_dispute() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         disputes = List.of(dispute(Dispute.Status.WON));
         books.show(disputes.getFirst());
@@ -202,7 +202,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void webhook_corrects_settlement_line_with_wrong_payment(boolean eventIsFirst) {
+    void webhook_removes_chargeback_that_settlement_file_put_on_wrong_payment(boolean eventIsFirst) {
         String charge = "charge-" + provider.name;
         var lost = new Dispute("dp", List.of("not-" + provider.name, charge), Dispute.Status.LOST, THIRTY, null);
         if (eventIsFirst) {
@@ -219,7 +219,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_rechecked_when_dismissed_chargeback_moves_to_another_payment() {
+    void payment_is_fetched_again_when_settlement_file_reassigns_its_dismissed_chargeback() {
         books.importChargeback(
                 new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
@@ -234,7 +234,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void wrongly_confirmed_refund_alerts_operator_only_if_from_another_payment(boolean ofAnother) {
+    void alerts_if_refund_confirmed_by_operators_belongs_to_another_payment(boolean ofAnother) {
         books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
         confirm(OutflowKind.REFUND);
         restOf = ofAnother ? "another" : provider.name;

@@ -86,7 +86,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void failure_webhook_that_lookups_never_confirm_alerts_operator() {
+    void operator_is_alerted_if_lookups_contradict_failure_webhook_for_a_day() {
         send(success);
         store.storeWebhook(job, failure, false);
         assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
@@ -100,7 +100,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void webhook_for_second_refund_during_send_reduces_balance() {
+    void webhook_about_another_refund_reduces_balance_while_ours_is_being_sent() {
         succeedsWhileTelling(new Succeeded("second-" + job));
 
         assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
@@ -108,7 +108,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void failure_webhook_that_arrives_during_send_is_looked_up() {
+    void failure_webhook_arriving_before_success_response_is_verified_with_provider() {
         succeedsWhileTelling(failure);
 
         assertThat(lookUpOutflow(failure)).isEqualTo("returned");
@@ -124,7 +124,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void declined_refund_that_later_succeeds_is_left_to_operator() {
+    void operator_is_alerted_if_declined_refund_later_succeeds() {
         send(new Declined("card_gone"));
         store.storeWebhook(job, success, false);
 

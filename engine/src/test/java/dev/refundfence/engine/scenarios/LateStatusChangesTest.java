@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LateStatusChangesTest extends ReadablePayment {
 
     @Test
-    void failed_refund_succeeding_after_retry_is_flagged_paid_twice() {
+    void operator_is_alerted_if_failed_refund_and_its_retry_both_succeed() {
         long first = failed();
         rejection = null;
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
@@ -42,7 +42,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_refund_reduces_balance_again_after_success_webhook() {
+    void dashboard_refund_dismissed_by_operators_is_restored_by_success_webhook() {
         refundInDashboard();
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
@@ -52,7 +52,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_chargeback_reduces_balance_again_after_newer_webhook() {
+    void chargeback_dismissed_by_operators_is_restored_by_newer_webhook() {
         Instant now = Instant.now();
         books.inbox.store(books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
@@ -65,7 +65,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void second_dashboard_refund_reveals_that_first_one_failed() {
+    void failed_dashboard_refund_is_detected_while_verifying_second_one() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
 
@@ -92,7 +92,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void slow_success_response_does_not_hide_that_refund_already_failed() {
+    void refund_that_failed_before_success_response_arrived_does_not_stay_succeeded() {
         duringSend = () -> {
             provider.refunds.getFirst().status = Status.FAILED;
             hint(3_000);
@@ -120,7 +120,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void linking_previously_dismissed_refund_needs_second_operator() {
+    void marking_dismissed_refund_succeeded_again_needs_second_operator() {
         long job = books.accept(3_000);
         turn(job);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
@@ -134,7 +134,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void trusted_webhook_restores_dismissed_refund() {
+    void trusted_webhook_restores_dashboard_refund_that_operators_dismissed() {
         refundInDashboard();
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
@@ -146,7 +146,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void balance_is_freed_when_reinstated_refund_fails_again() {
+    void balance_is_restored_when_dashboard_refund_fails_for_second_time() {
         confirmAfterReturn();
         provider.refunds.getFirst().status = Status.SUCCEEDED;
         books.lookUp();
@@ -159,7 +159,7 @@ class LateStatusChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"FULL, false", "FULL, true", "THIN, false"})
-    void possibly_stale_failure_webhook_alerts_once_without_freeing_balance(
+    void failure_webhook_for_refund_confirmed_by_operators_only_raises_alert(
             DashboardProvider.Form form, boolean isProof) {
         confirmAfterReturn();
 
@@ -177,7 +177,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void alerts_once_if_provider_still_shows_manually_confirmed_refund_failed() {
+    void alerts_once_if_provider_says_refund_confirmed_by_operators_failed() {
         confirmAfterReturn();
 
         store.rows.backdateHints(provider.name, "2 HOUR");
@@ -192,7 +192,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void outdated_failure_webhook_does_not_free_balance_of_succeeded_refund() {
+    void outdated_failure_webhook_does_not_make_paid_amount_refundable_again() {
         confirmAfterReturn();
         var refund = provider.refunds.getFirst();
         var oldFailure = provider.event(refund, DashboardProvider.Form.FULL);
@@ -216,7 +216,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_dispute_is_still_polled() {
+    void dispute_dismissed_by_operators_is_still_checked_with_provider() {
         disputes = List.of(dispute(Dispute.Status.LOST));
         hint(0);
         books.lookUp();
@@ -233,7 +233,7 @@ class LateStatusChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"event, true", "file, true", "file, false"})
-    void operator_is_alerted_if_won_dispute_contradicts_callers_chargeback(String source, boolean winFirst) {
+    void operator_is_alerted_if_caller_reports_chargeback_for_won_dispute(String source, boolean winFirst) {
         Runnable win = source.equals("event")
                 ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))
                 : () -> books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
@@ -268,7 +268,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_chargeback_is_restored_by_new_webhook_but_not_polling() {
+    void dismissed_chargeback_is_restored_by_new_webhook_but_not_by_polling() {
         books.show(dispute(Dispute.Status.LOST));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         Instant lostAgain = books.transactions.read(DatabaseClock::read);
@@ -282,7 +282,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void returned_refund_with_different_id_is_matched_by_idempotency_key() {
+    void settlement_file_row_is_matched_to_returned_refund_by_idempotency_key() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -298,7 +298,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_refund_stops_send_if_provider_lists_it() {
+    void refund_is_not_sent_if_provider_still_lists_dismissed_dashboard_refund() {
         provider.make(null, 3_000);
         long job = books.accept(3_000);
         PaymentRead whole = answer;

@@ -25,7 +25,7 @@ class LimitedOperatorTest extends PaymentWithAPast {
     }
 
     @Test
-    void cannot_look_up_another_callers_payment() {
+    void operator_restricted_to_one_caller_cannot_register_another_callers_payment() {
         register();
         var request = new ValidPaymentRequest(new Caller("outlet"), charge, at(charge), null);
         assertThat(registrations.lookUpAndRegister(request, "ann"))
@@ -41,7 +41,7 @@ class LimitedOperatorTest extends PaymentWithAPast {
     }
 
     @Test
-    void cannot_view_another_callers_payment() {
+    void operator_restricted_to_one_caller_cannot_view_another_callers_payment() {
         register();
         var payment = new Subject.OfPayment(SHOP, id);
         assertThat(store.resolutions.reviewState(payment)).isNotNull();

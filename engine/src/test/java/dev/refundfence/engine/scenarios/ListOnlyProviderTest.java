@@ -63,7 +63,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void existing_refunds_are_listed_before_each_send() {
+    void providers_refund_list_is_fetched_before_sending_each_refund() {
         assertThat(List.of(turn(books.accept(3_000)), turn(books.accept(3_000))))
                 .containsOnly("succeeded");
         assertThat(reads).isEqualTo(2);
@@ -71,7 +71,7 @@ class ListOnlyProviderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"failed", "rejected", "conflict"})
-    void pending_dashboard_refund_without_webhook_stops_callers_retry(String first) {
+    void retried_refund_needs_review_if_provider_lists_pending_dashboard_refund(String first) {
         switch (first) {
             case "failed" -> {
                 rejects = true;
@@ -93,7 +93,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void dashboard_refund_without_webhook_stops_refund_requested_by_operator() {
+    void operators_refund_needs_review_if_provider_lists_equal_dashboard_refund() {
         provider.make(null, 3_000);
 
         assertThat(stateAfterLookups(books.askAsOperator(3_000))).isEqualTo("manual_review");
@@ -106,7 +106,7 @@ class ListOnlyProviderTest {
         "true, false, succeeded",
         "false, false, succeeded"
     })
-    void unmatched_settlement_line_stops_send_of_same_amount(boolean lists, boolean real, String end) {
+    void refund_needs_review_if_provider_confirms_equal_refund_from_settlement_file(boolean lists, boolean real, String end) {
         ways = lists ? ways : List.of(LookupWay.PROVIDER_ID);
         String id = real ? provider.make(null, 3_000).id : "re-false-" + provider.name;
         books.importLine(new ReportedRefund(id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
@@ -115,7 +115,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void dashboard_refund_without_webhook_stops_our_delayed_refund() {
+    void delayed_refund_needs_review_if_provider_lists_equal_dashboard_refund() {
         long job = books.accept(3_000);
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 11 MINUTE WHERE id = " + job);
         provider.make(null, 3_000);
@@ -124,7 +124,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void unmatched_settlement_line_stops_retry_if_refunds_cannot_be_listed() {
+    void retried_refund_needs_review_if_settlement_file_shows_similar_refund() {
         ways = List.of(LookupWay.PROVIDER_ID);
         books.accept(10_001);
         books.importLine(new ReportedRefund(
@@ -135,7 +135,7 @@ class ListOnlyProviderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dashboard_refund_carrying_key_of_another_refund_still_stops_send(boolean ofThisPayment) {
+    void refund_is_not_sent_if_dashboard_refund_carries_another_refunds_key(boolean ofThisPayment) {
         String payment = ofThisPayment ? provider.name : "other-" + provider.name;
         store.paymentIntake.register(new Payment(
                 StoreFixture.SHOP,
@@ -152,7 +152,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void send_stops_if_failed_dashboard_refund_was_silently_redone() {
+    void refund_needs_review_if_failed_dashboard_refund_was_redone_without_webhook() {
         var failed = provider.make(null, 3_000);
         failed.status = Status.FAILED;
         books.tell(provider.event(failed, DashboardProvider.Form.FULL));
@@ -162,7 +162,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void unmatched_settlement_line_stops_send_even_after_its_lookup_deadline() {
+    void refund_is_not_sent_if_old_settlement_file_shows_equal_refund() {
         books.importLine(new ReportedRefund(
                 provider.make(null, 3_000).id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
         store.rows.execute("UPDATE outflows SET overdue = TRUE WHERE provider_account = '" + provider.name + "'");

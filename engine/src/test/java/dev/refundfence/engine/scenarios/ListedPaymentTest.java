@@ -49,7 +49,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void refunds_are_listed_when_decline_suggests_dashboard_refund() {
+    void providers_refund_list_is_fetched_when_decline_suggests_dashboard_refund() {
         hint = new PaymentHint(List.of(), new Money(0, "EUR"));
         provider.make(null, 10_000);
         rejected();
@@ -61,7 +61,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void dashboard_refund_found_in_providers_list_stops_manual_payout() {
+    void manual_payout_is_rejected_if_provider_lists_dashboard_refund() {
         long job = rejected();
         provider.make(null, 2_000);
 
@@ -73,7 +73,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void failed_refund_listed_with_only_idempotency_key_is_looked_up() {
+    void failed_dashboard_refund_in_providers_list_is_verified_by_lookup() {
         var outside = provider.make(null, 2_000);
         books.tell(provider.event(outside, DashboardProvider.Form.FULL));
         books.lookUp();

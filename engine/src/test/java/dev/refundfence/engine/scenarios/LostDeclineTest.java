@@ -70,7 +70,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "REQUEST_IS_LOST RESPONSE_IS_LOST"})
-    void refund_waits_for_stripe_top_up_despite_lost_response(String faults) {
+    void refund_declined_for_low_balance_awaits_top_up_even_if_response_is_lost(String faults) {
         inject(faults);
 
         work();
@@ -94,7 +94,7 @@ class LostDeclineTest {
     }
 
     @Test
-    void refund_paid_after_key_expiry_is_not_resent() {
+    void refund_is_paid_once_if_response_is_lost_after_key_expiry() {
         work();
         topUp();
         stripe.forgetIdempotencyKeys();

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualPayoutTest extends ReadablePayment {
 
     @Test
-    void payout_finishes_refund_and_sends_shops_retry_to_review() {
+    void callers_retry_needs_review_after_refund_was_paid_manually() {
         long job = failed();
         rejection = null;
 
@@ -42,7 +42,7 @@ class ManualPayoutTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void payout_is_rejected_if_shop_already_retried_refund(boolean isRetryPaid) {
+    void manual_payout_is_rejected_if_caller_already_retried_refund(boolean isRetryPaid) {
         long job = failed();
         rejection = null;
         long retry = books.accept(3_000);
@@ -54,7 +54,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void is_allowed_immediately_after_returned_refund() {
+    void operator_can_propose_manual_payout_right_after_refund_is_returned() {
         long job = books.accept(3_000);
         turn(job);
         DashboardProvider.Refund paid = provider.refunds.getFirst();
@@ -66,7 +66,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void is_not_stopped_by_a_small_refund() {
+    void much_smaller_dashboard_refund_does_not_block_manual_payout() {
         long job = failed();
         books.tell(provider.event(provider.make(null, 500), DashboardProvider.Form.FULL));
         books.lookUp();
@@ -85,7 +85,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void proposed_payout_is_rechecked_for_new_disputes_and_dashboard_refunds() {
+    void new_dispute_or_dashboard_refund_blocks_already_proposed_manual_payout() {
         long job = failed();
         assertThat(proposeTransfer(job)).isInstanceOf(ResolutionResult.AwaitingApproval.class);
 
@@ -101,7 +101,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void approving_payout_checks_payment_with_provider_again() {
+    void approval_of_manual_payout_fails_if_provider_shows_new_dispute() {
         long job = failed();
         var proposed = (ResolutionResult.AwaitingApproval) proposeTransfer(job);
         disputes = List.of(dispute(Dispute.Status.OPEN));
@@ -127,7 +127,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void is_stopped_by_a_reopened_dispute() {
+    void manual_payout_is_rejected_if_dispute_has_reopened() {
         long job = failed();
         books.inbox.store(books.source(), dispute(Dispute.Status.WON));
         answer = new PaymentRead.Described(
@@ -137,7 +137,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void payout_raises_no_alert_after_operators_confirm_both_are_owed() {
+    void manual_payout_plus_dashboard_refund_raises_no_alert_if_both_are_owed() {
         long job = failed();
         refundInDashboard();
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
@@ -164,7 +164,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_before_payout_is_approved_alerts_operator() {
+    void operator_is_alerted_if_dashboard_refund_duplicates_unapproved_manual_payout() {
         long job = failed();
         proposeTransfer(job);
         refundInDashboard();
@@ -191,7 +191,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_after_payout_alerts_operator() {
+    void operator_is_alerted_if_dashboard_refund_duplicates_manual_payout() {
         books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
 
         refundInDashboard();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class MissedProviderReportsTest extends ReadablePayment {
 
     @Test
-    void refund_reported_as_returned_is_rechecked_despite_earlier_false_alarm() {
+    void returned_refund_is_detected_even_after_earlier_false_report_of_return() {
         long job = books.accept(3_000);
         turn(job);
         var paid = provider.refunds.getFirst();
@@ -44,7 +44,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_polled_until_provider_lists_refunds_behind_confirmed_total() {
+    void payment_is_polled_until_provider_lists_refunds_that_explain_its_total() {
         hint(3_000);
         confirm(OutflowKind.UNEXPLAINED);
         answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
@@ -80,7 +80,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void operator_confirmed_refund_is_still_looked_up() {
+    void dashboard_refund_confirmed_by_operators_is_still_verified_with_provider() {
         var pending = provider.make(null, 3_000);
         books.tell(provider.event(pending, DashboardProvider.Form.FULL));
         confirm(OutflowKind.REFUND);
@@ -92,7 +92,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void unresponsive_lookup_does_not_block_others() {
+    void one_unanswered_refund_lookup_does_not_block_other_lookups() {
         for (int i = 0; i < 25; i++) {
             var refund = provider.make(null, 100);
             books.tell(provider.event(refund, DashboardProvider.Form.FULL));
@@ -106,7 +106,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_waits_until_webhook_of_unknown_amount_is_checked() {
+    void manual_payout_is_rejected_while_refund_webhook_without_amount_is_unverified() {
         long job = failed();
         provider.make(null, 3_000);
 
@@ -132,7 +132,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void full_chargeback_finishes_declined_refund() {
+    void declined_refund_is_closed_as_paid_after_full_chargeback() {
         rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -146,7 +146,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void failure_webhook_overruled_by_operators_is_still_looked_up() {
+    void failure_webhook_is_verified_even_after_operators_confirm_refund_succeeded() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -159,7 +159,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_while_ours_is_pending_alerts_operator() {
+    void operator_is_alerted_if_dashboard_refund_duplicates_our_pending_refund() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -174,7 +174,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refunds_alert_operator_once_they_reach_half_our_refund() {
+    void operator_is_alerted_once_dashboard_refunds_add_up_to_half_ours() {
         long job = books.accept(3_000);
         turn(job);
         var later = provider.make(null, 1_000);
@@ -192,7 +192,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void payment_webhook_that_arrives_while_fetching_payment_stops_send() {
+    void refund_is_not_sent_if_webhook_arrives_while_fetching_payment() {
         long job = books.accept(3_000);
         duringRead = () -> {
             provider.make(null, 3_000);
@@ -204,7 +204,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void succeeded_refund_that_is_pending_again_alerts_operator() {
+    void operator_is_alerted_if_succeeded_refund_reverts_to_pending() {
         turn(books.accept(3_000));
         var paid = provider.refunds.getFirst();
         paid.status = Status.PENDING;
@@ -239,7 +239,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void polling_of_manually_confirmed_refund_ends_only_after_provider_responds() {
+    void refund_confirmed_by_operators_is_polled_until_provider_responds() {
         var refund = provider.make(null, 3_000);
         books.tell(provider.event(refund, DashboardProvider.Form.FULL));
         confirm(OutflowKind.REFUND);
@@ -267,7 +267,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void pending_refund_still_counts_if_provider_later_denies_it() {
+    void pending_dashboard_refund_still_reduces_balance_if_provider_later_denies_it() {
         var refund = provider.make(null, 3_000);
         change(refund, Status.PENDING);
 
@@ -278,7 +278,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void slow_response_does_not_stop_polling_pending_refund() {
+    void operator_is_alerted_if_refund_reverts_to_pending_before_success_response() {
         long job = books.accept(3_000);
         duringSend = () -> change(provider.refunds.getFirst(), Status.PENDING);
         assertThat(turn(job)).isEqualTo("succeeded");
@@ -305,7 +305,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void settlement_line_matched_after_our_send_raises_double_refund_alert() {
+    void alerts_if_refund_from_settlement_file_turns_out_to_duplicate_ours() {
         var outside = new DashboardProvider.Refund("re-unlisted", null, 3_000);
         books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
@@ -317,7 +317,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void settlement_line_without_payment_is_checked_after_outage() {
+    void settlement_file_refund_without_payment_id_is_matched_after_provider_outage() {
         var outside = provider.make(null, 3_000);
         unanswered = outside.id;
         books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));

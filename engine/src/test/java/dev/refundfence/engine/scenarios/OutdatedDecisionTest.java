@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutdatedDecisionTest extends ReadablePayment {
 
     @Test
-    void providers_lower_amount_overrides_settlement_line_confirmed_by_operators() {
+    void providers_refund_amount_overrides_settlement_file_amount_that_operators_confirmed() {
         var byHand = provider.make(null, 3_000);
         books.importLine(
                 new ReportedRefund(byHand.id, List.of(provider.name), new Money(4_000, "EUR"), Status.SUCCEEDED));
@@ -60,7 +60,7 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
-    void dismissing_wrong_provider_id_unlinks_it_from_refund() {
+    void dismissing_mistyped_provider_refund_id_removes_it_from_refund() {
         long job = books.accept(3_000);
         putInReview(job);
         books.resolve(
@@ -73,7 +73,7 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
-    void chargeback_in_settlement_file_makes_open_review_page_outdated() {
+    void chargeback_in_settlement_file_invalidates_review_page_that_operator_has_open() {
         String dispute = "dp-" + provider.name;
         books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);

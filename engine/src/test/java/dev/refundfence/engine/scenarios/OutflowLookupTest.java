@@ -95,7 +95,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT", "MERCHANT_REFERENCE"})
-    void every_lookup_method_confirms_returned_refund(LookupWay way) {
+    void returned_refund_is_detected_by_id_by_list_or_by_reference(LookupWay way) {
         ways = List.of(way);
         long job = comesBack();
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
@@ -129,7 +129,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT"})
-    void refund_unknown_to_provider_is_dropped_only_if_from_settlement_file(LookupWay way) {
+    void refund_unknown_to_provider_is_discarded_only_if_settlement_file_reported_it(LookupWay way) {
         ways = List.of(way);
         byHand(500);
         books.tell(provider.event(new Refund("re-signed", null, 3_000), Form.FULL));
@@ -160,7 +160,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void pending_external_refund_is_polled_until_final() {
+    void pending_dashboard_refund_is_polled_until_it_finishes() {
         Refund refund = byHand(3_000);
         refund.status = Status.PENDING;
         books.lookUp();
@@ -174,7 +174,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void our_pending_refund_is_not_polled_as_external() {
+    void our_pending_refund_is_not_also_polled_as_dashboard_refund() {
         sendsEndAs = Status.PENDING;
         books.turn(books.accept(3_000));
 
@@ -186,7 +186,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void refund_missing_from_providers_list_is_found_by_webhooks_id() {
+    void refund_missing_from_providers_list_is_found_by_id_from_webhook() {
         listHidesAll = true;
         scripted = DashboardProvider.silence();
         long job = books.accept(3_000);
@@ -231,7 +231,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void not_found_from_superseded_lookup_is_ignored() {
+    void late_not_found_response_is_ignored_after_newer_lookup_starts() {
         Refund refund = provider.make(null, 3_000);
         books.importLine(provider.event(refund, Form.FULL).refund());
         OutflowLookups.Claim lost = claim(refund).orElseThrow();
@@ -267,7 +267,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void alert_closes_when_later_lookup_confirms_refund() {
+    void unconfirmed_refund_alert_closes_when_provider_confirms_refund() {
         byHand(3_000);
         scripted = DashboardProvider.silence();
         books.aDayPasses();
@@ -282,7 +282,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void refund_is_not_marked_returned_while_timed_out_send_could_pay() {
+    void refund_is_not_marked_returned_while_timed_out_request_could_arrive() {
         key = new ProviderContract.KeyPromise(
                 ProviderContract.Alphabet.LETTERS_AND_DIGITS,
                 32,
@@ -306,7 +306,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void settlement_line_with_unregistered_payment_id_still_updates_known_refund() {
+    void settlement_file_updates_known_refund_even_if_payment_id_is_unrecognized() {
         Refund refund = byHand(1_000);
 
         books.importLine(line(refund, "charge-" + provider.name, 3_000));
@@ -315,7 +315,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void settlement_file_cannot_change_operator_confirmed_amount() {
+    void settlement_file_cannot_change_refund_amount_confirmed_by_operators() {
         Refund refund = byHand(1_000);
         var desk = new ReviewFixture(store);
         var outflow = ProposalDetails.ofOutflow(store.rows.outflow(refund.id).getId());

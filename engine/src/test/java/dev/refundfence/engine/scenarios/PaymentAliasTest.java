@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PaymentAliasTest extends PaymentWithAPast {
 
     @Test
-    void charge_id_finds_payment_only_for_its_caller() {
+    void search_by_charge_id_hides_payments_of_other_callers() {
         ask("first", 1_000, payment(charge, null));
         ask("second", 2_000, payment(charge, null));
 

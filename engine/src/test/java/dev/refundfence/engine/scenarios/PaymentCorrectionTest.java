@@ -39,7 +39,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void captured_amount_grows_and_ignores_stale_registration() {
+    void registering_payment_again_can_raise_but_not_lower_captured_amount() {
         registrations.register(payment(id, euros(4_000)));
         register();
         registrations.register(payment(id, euros(4_000)));
@@ -48,14 +48,14 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void checks_for_new_capture_before_rejecting_refund() {
+    void refund_above_registered_amount_is_accepted_if_provider_captured_more() {
         registrations.register(payment(id, euros(4_000)));
 
         assertThat(work(accepted("second-parcel", 6_000))).isEqualTo("succeeded");
     }
 
     @Test
-    void rejection_is_not_final_while_provider_is_unavailable() {
+    void refund_rejected_during_provider_outage_is_accepted_on_retry() {
         registrations.register(payment(id, euros(4_000)));
         isDown = true;
         assertThat(ask("second-parcel", 6_000)).isInstanceOf(IntakeResult.Rejected.class);
@@ -65,7 +65,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void registration_cannot_change_currency_or_payment_id() {
+    void registering_payment_again_cannot_change_currency_or_provider_payment_id() {
         register();
 
         assertRejectedWhole(
@@ -86,7 +86,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_is_not_sent_if_payment_id_changes_during_check() {
+    void refund_is_not_sent_if_payment_id_is_corrected_while_fetching_payment() {
         provider.make(null, 3_000);
         registrations.register(payment(wrongId, euros(10_000)));
         long job = accepted("paid-in-the-dashboard", 3_000);
@@ -116,7 +116,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void external_refunds_follow_corrected_payment_id() {
+    void correcting_payment_id_applies_dashboard_refunds_of_new_id_to_balance() {
         registrations.register(payment(wrongId, euros(10_000)));
         webhook(provider.make(null, 3_000));
 
@@ -171,7 +171,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void late_refund_under_old_payment_id_stops_replacement_refund() {
+    void retry_needs_review_if_provider_pays_refund_under_old_payment_id() {
         DashboardProvider.Refund rejected = rejectedLater();
         correct(10_000);
         long again = accepted("again", 3_000);
@@ -184,7 +184,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void late_success_of_failed_refund_stops_replacement() {
+    void retry_is_not_sent_if_failed_refund_succeeds_late() {
         isReadable = false;
         DashboardProvider.Refund rejected = rejectedLater();
         correct(10_000);
@@ -199,7 +199,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_change_after_send() {
+    void payment_id_cannot_be_corrected_after_refund_was_sent() {
         registrations.register(payment(wrongId, euros(10_000)));
         work(accepted("sent", 3_000));
 
@@ -230,7 +230,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void open_dispute_follows_corrected_payment_id() {
+    void correcting_payment_id_applies_open_dispute_of_new_id() {
         isReadable = false;
         register();
         books.inbox.store(books.source(), new Dispute("dp", List.of(id), Dispute.Status.OPEN, euros(3_000), null));
@@ -273,7 +273,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void cannot_take_another_callers_payment_by_charge_id() {
+    void caller_cannot_correct_payment_id_to_another_callers_charge() {
         register();
         var stranger = new Caller("stranger");
         registrations.register(new ValidPaymentRequest(stranger, id, at(wrongId), euros(10_000)));
@@ -291,7 +291,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_change_if_refund_was_requested_with_it() {
+    void payment_id_cannot_be_corrected_if_refund_request_named_old_id() {
         String wrong = key("wrong");
         registrations.register(payment(wrong, euros(10_000)));
         assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PaymentReadComparisonTest extends ReadablePayment {
 
     @Test
-    void failed_refund_listed_as_succeeded_is_not_paid_again() {
+    void retry_is_not_sent_if_provider_lists_failed_refund_as_succeeded() {
         var first = returned();
         first.status = Status.SUCCEEDED;
         long again = books.accept(3_000);
@@ -49,7 +49,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void unverifiable_success_webhook_for_failed_refund_alerts_operator() {
+    void operator_is_alerted_if_success_webhook_for_failed_refund_is_unverifiable() {
         var first = returned();
         unanswered = first.id;
         books.tell(provider.event("late", first, Status.SUCCEEDED, DashboardProvider.Form.FULL));
@@ -60,7 +60,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void providers_list_confirms_dashboard_refund_unless_webhook_reported_failure() {
+    void dashboard_refund_listed_by_provider_is_confirmed_unless_webhook_reported_failure() {
         provider.make(null, 100);
         var doubted = provider.make(null, 200);
         books.tell(provider.event("failed", doubted, Status.FAILED, DashboardProvider.Form.FULL));
@@ -72,7 +72,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void webhooks_about_our_refunds_do_not_stop_sends() {
+    void webhook_about_our_earlier_refund_does_not_delay_next_refund() {
         turn(books.accept(1_000));
         turn(books.accept(1_000));
         duringRead = () -> hint(1_000);
@@ -82,7 +82,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void sends_and_manual_payouts_wait_until_changed_payment_is_fetched() {
+    void refunds_and_manual_payouts_wait_until_payment_is_refetched_after_webhook() {
         long job = failed();
         hint(0);
         duringRead = () -> hint(0);
@@ -112,7 +112,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
 
     /** As at PayPal for a capture without an order: every read is too short, so a request for a read would never end. */
     @Test
-    void incomplete_provider_list_without_new_refunds_does_not_block_send() {
+    void refund_is_sent_if_providers_incomplete_list_shows_nothing_new() {
         var query = new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null);
 
         books.inbox.followUpIncompleteList(

@@ -94,7 +94,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void our_own_refunds_do_not_block_each_other() {
+    void two_equal_refunds_of_same_payment_are_both_sent() {
         long first = books.accept(3_000);
         long second = books.accept(3_000);
 
@@ -104,7 +104,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void newly_found_external_refund_stops_resend() {
+    void refund_is_not_resent_if_fetching_payment_reveals_dashboard_refund() {
         long job = books.accept(3_000);
         losesRequests = true;
         turn(job);
@@ -118,7 +118,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void newly_found_external_refund_stops_send() {
+    void refund_is_not_sent_if_fetching_payment_reveals_dashboard_refund() {
         provider.make(null, 2_000);
         long job = books.accept(3_000);
 
@@ -151,7 +151,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void operator_must_override_each_problem_with_payment_separately() {
+    void each_warning_about_payment_needs_its_own_operator_override() {
         answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
         long job = books.accept(3_000);
 
@@ -176,7 +176,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void missing_permission_pauses_provider_and_is_reported() {
+    void sending_is_paused_when_api_key_lacks_permission() {
         answer = new PaymentRead.NoResponse(new NotSent(StopReason.CREDENTIALS_REJECTED, "needs Disputes", null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo("ready");
@@ -188,7 +188,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refunded_total_from_webhook_reduces_balance_until_refunds_are_listed() {
+    void refunded_total_in_webhook_reduces_balance_before_individual_refunds_are_known() {
         provider.make(null, 2_000);
         hint(new Money(2_000, "EUR"));
         long job = books.accept(3_000);
@@ -202,7 +202,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refunded_total_from_webhook_counts_only_beyond_our_own_refunds() {
+    void our_own_refunds_are_subtracted_from_refunded_total_in_webhook() {
         turn(books.accept(3_000));
 
         hint(new Money(3_000, "EUR"));
@@ -214,7 +214,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void unexplained_refunded_total_stops_sends_and_alerts_operator() {
+    void refunds_wait_while_providers_refunded_total_exceeds_known_refunds() {
         hint(new Money(2_000, "EUR"));
         answer = new PaymentRead.NoResponse(new NotSent("busy"));
         books.lookUp();
@@ -232,7 +232,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void balance_is_blocked_while_provider_says_already_refunded_without_details() {
+    void already_refunded_decline_leaves_nothing_refundable_until_provider_lists_refunds() {
         rejectsAsRefunded = true;
         assertThat(turn(books.accept(3_000))).isEqualTo("failed already_refunded");
         assertThat(books.entries()).containsExactly("reported 10000");
@@ -246,7 +246,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void balance_stays_blocked_if_provider_says_already_refunded_but_lists_nothing() {
+    void nothing_is_refundable_if_provider_says_already_refunded_but_lists_no_refunds() {
         rejectsAsRefunded = true;
         turn(books.accept(3_000));
 

@@ -82,7 +82,7 @@ class PersonalDataEraserTest {
     private final PersonalDataEraser content = new PersonalDataEraser(store.transactions, Duration.ZERO);
 
     @Test
-    void erases_name_everywhere_and_changes_only_text() {
+    void erases_customer_name_from_every_table_and_leaves_other_data_unchanged() {
         List<String> payments = closedPaymentsWithTheName();
         Map<String, List<Object>> before = columns();
         assertThat(columnsWithTheName()).isEqualTo(OF_A_PAYMENT);
@@ -117,7 +117,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void expired_text_is_erased_even_if_linked_to_no_payment() {
+    void personal_data_past_retention_is_erased_even_without_a_payment() {
         closedPaymentsWithTheName();
         new Reviews(store.transactions).dismissOrphans(List.of(observation("NULL")), "ann", NAME);
         batches.batches.cancel(batches.checked(ANN, List.of(line("cancelled", "no-such-payment"))), ANN, NAME);
@@ -172,7 +172,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void returned_refund_prevents_erasure_until_handled() {
+    void payment_with_returned_refund_is_not_erased_until_operator_handles_it() {
         ValidRefundRequest refund = paid();
         long job = store.returned(store.rows.jobId(refund.key()));
 
@@ -210,7 +210,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void batch_line_is_erased_only_after_its_refund_is_created() {
+    void batch_row_is_not_erased_until_its_refund_is_created() {
         String payment = store.payment();
         long batch = batches.approved(List.of(line("k-1", payment)));
 
@@ -223,7 +223,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erases_duplicate_and_misaddressed_batch_lines() {
+    void erases_batch_rows_that_are_duplicates_or_have_mistyped_payment_id() {
         String payment = store.payment();
         batches.batches.cancel(batches.checked(ANN, List.of(line("k-1", "mistyped"))), ANN, null);
         batches.approved(List.of(line("k-1", payment), line("k-1", payment)));
@@ -252,7 +252,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erases_rejection_reason_after_failure_code_is_cleared() {
+    void erases_providers_decline_message_even_if_refund_has_no_failure_code() {
         ValidRefundRequest refund = rejected();
         // As when a restore has lost its send, and operators book the payout later.
         store.rows.execute("UPDATE refund_jobs SET failure_code = NULL");
@@ -263,7 +263,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void unmatched_events_are_kept_without_blocking_expiry() {
+    void webhooks_matching_no_refund_are_kept_and_do_not_block_erasure() {
         store.rows.execute(
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, is_proof,"
                         + " payload, received_at) WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "

@@ -37,7 +37,7 @@ class RefundHistoryTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void key_of_imported_refund_returns_that_refund_without_paying(boolean readable) {
+    void request_with_key_of_imported_refund_is_not_paid_again(boolean readable) {
         isReadable = readable;
         register(whole);
 
@@ -47,7 +47,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void request_that_lists_itself_as_earlier_refund_is_not_paid() {
+    void refund_is_not_paid_if_its_request_lists_it_as_already_made() {
         assertIsAnsweredAsPaid(ask("old", 3_000, payment(charge, null, whole)));
     }
 
@@ -87,7 +87,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void importing_earlier_refund_with_its_key_ends_duplicate_review() {
+    void possible_duplicate_is_sent_once_earlier_refund_is_imported_under_different_key() {
         register();
         long job = accepted("new", 3_000);
         assertThat(work(job)).isEqualTo("manual_review");
@@ -98,7 +98,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void importing_earlier_refund_without_key_still_requires_duplicate_review() {
+    void possible_duplicate_stays_in_review_if_imported_refund_has_no_key() {
         isReadable = false;
         register();
         long job = accepted("new", 3_000);
@@ -109,7 +109,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_requested_in_both_old_and_new_system_is_not_sent() {
+    void refund_is_not_sent_if_import_shows_old_system_already_paid_it() {
         isReadable = false;
         register();
         long job = accepted("old", 3_000);
@@ -150,7 +150,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void import_matching_only_amount_and_date_does_not_end_review() {
+    void possible_duplicate_stays_in_review_if_import_matches_only_amount_and_date() {
         isReadable = false;
         register();
         long job = accepted("paid-in-the-dashboard", 3_000);
@@ -170,7 +170,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void import_matching_only_amount_and_date_does_not_skip_duplicate_check() {
+    void import_without_refund_id_cannot_hide_dashboard_refund_from_duplicate_check() {
         isReadable = false;
         register();
         store.cancels.cancel(store.rows.key(accepted("cancelled", 3_000)));
@@ -197,7 +197,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void importing_refund_during_its_send_keeps_amount_reserved() {
+    void importing_refund_while_it_is_being_sent_deducts_both_amounts() {
         isReadable = false;
         register();
         long job = accepted("old", 3_000);
@@ -212,7 +212,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void old_systems_failure_does_not_fail_our_refund() {
+    void our_refund_is_sent_if_imported_refund_with_same_key_fails() {
         isReadable = false;
         register();
         long job = accepted("old", 3_000);
@@ -225,7 +225,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_paid_by_old_and_new_system_alerts_operator() {
+    void operator_is_alerted_if_old_system_and_we_paid_same_refund() {
         isReadable = false;
         register();
         work(accepted("old", 3_000));
@@ -236,7 +236,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void old_refund_is_not_mistaken_for_our_returned_refund() {
+    void imported_refund_reduces_balance_although_ours_with_same_key_was_returned() {
         isReadable = false;
         register();
         work(accepted("old", 3_000));
@@ -261,31 +261,31 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_history_above_captured_amount() {
+    void rejects_imported_refunds_that_exceed_captured_amount() {
         isReadable = false;
 
         assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null));
     }
 
     @Test
-    void rejects_refund_unknown_to_provider() {
+    void rejects_imported_refund_that_provider_does_not_list() {
         assertIsInvalid("[1]: the provider lists no such", whole, new EarlierRefund(500, null, null, null));
     }
 
     @Test
-    void rejects_amount_that_differs_from_providers() {
+    void rejects_imported_refund_whose_amount_differs_from_providers_record() {
         assertIsInvalid("[0].amount_minor", new EarlierRefund(2_500, null, old.id, null));
     }
 
     @Test
-    void rejects_failed_refund() {
+    void rejects_imported_refund_that_failed_at_provider() {
         old.status = ReportedRefund.Status.FAILED;
 
         assertIsInvalid("this refund was not paid", whole);
     }
 
     @Test
-    void rejects_future_date() {
+    void rejects_imported_refund_dated_in_the_future() {
         var future = Instant.parse("2999-01-01T00:00:00Z");
 
         assertIsInvalid("[0].refunded_at", new EarlierRefund(3_000, future, old.id, null));
@@ -311,7 +311,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejected_history_does_not_raise_captured_amount() {
+    void rejected_refund_import_leaves_captured_amount_unchanged() {
         registrations.register(payment(id, euros(4_000)));
 
         assertIsInvalid("lists no such", new EarlierRefund(500, null, null, null));
@@ -322,7 +322,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void stores_nothing_until_provider_confirms_history() {
+    void refund_import_stores_nothing_while_provider_is_unavailable() {
         isDown = true;
 
         assertRejectedWhole(() -> register(whole), RejectionCode.PROVIDER_UNAVAILABLE, "retry the same request");
@@ -343,7 +343,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_and_charge_id_share_one_balance() {
+    void refunds_by_payment_id_and_by_charge_id_share_one_balance() {
         register(whole);
 
         assertThat(ask("by-charge", 2_500, new ValidPaymentRequest(SHOP, charge, at(charge), null)))
@@ -352,7 +352,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void concurrent_imports_count_refund_without_id_once() {
+    void refund_without_id_imported_concurrently_reduces_balance_once() {
         isReadable = false;
 
         List<RegistrationResult> answers =
@@ -368,7 +368,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void registration_losing_race_to_another_caller_is_rejected() {
+    void registration_is_rejected_if_another_caller_registers_same_payment_first() {
         var stranger = new Caller("stranger");
         duringRead = () -> registrations.register(new ValidPaymentRequest(stranger, id, at(id), euros(10_000)));
 
@@ -379,7 +379,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void imported_refund_needs_id_or_old_date_if_provider_cannot_verify() {
+    void unverifiable_imported_refund_needs_provider_id_or_date_long_ago() {
         isReadable = false;
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, null, null, key("new")));
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, Instant.now(), null, key("new")));
@@ -405,7 +405,7 @@ class RefundHistoryTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void manual_payout_counts_separately_from_equal_provider_refund(boolean hasKey) {
+    void imported_manual_payout_and_equal_provider_refund_both_reduce_balance(boolean hasKey) {
         var transfer = new EarlierRefund(3_000, null, null, hasKey ? key("transfer") : null, true);
         register(transfer);
         register(transfer, whole);
@@ -425,7 +425,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void accepts_pending_refund_as_history() {
+    void refund_still_pending_at_provider_can_be_imported() {
         old.status = ReportedRefund.Status.PENDING;
         register(whole);
 
@@ -434,7 +434,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void importing_manual_payout_stops_waiting_refund_with_same_key() {
+    void waiting_refund_is_not_sent_after_its_manual_payout_is_imported() {
         register(whole);
         long job = accepted("new", 2_000);
         register(whole, new EarlierRefund(2_000, null, null, key("new"), true));
@@ -444,7 +444,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_imported_again_as_manual_payout_counts_once() {
+    void refund_imported_again_as_manual_payout_reduces_balance_once() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
         register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
@@ -458,14 +458,14 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_request_listing_itself_as_earlier_refund_without_refund_id() {
+    void rejects_request_claiming_refund_was_already_made_without_provider_refund_id() {
         var carried = payment(id, euros(10_000), new EarlierRefund(3_000, null, null, key("new")));
 
         assertThat(ask("new", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
     }
 
     @Test
-    void imported_refund_and_manual_payout_with_same_key_both_count() {
+    void imported_refund_and_manual_payout_with_same_key_both_reduce_balance() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, old.id, key("old")));
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RefundRemainingBalanceTest extends PaymentWithAPast {
 
     @Test
-    void full_refund_includes_second_capture_and_is_idempotent() {
+    void full_refund_includes_amount_captured_later_and_is_paid_once() {
         registrations.register(payment(id, euros(4_000)));
         isDown = true;
         assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", PROVIDER_UNAVAILABLE);
@@ -33,7 +33,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void conflicts_with_partial_refund_under_same_key() {
+    void full_refund_cannot_reuse_key_of_partial_refund() {
         register();
         work(accepted("part", 450));
 
@@ -41,7 +41,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void full_refund_waits_until_open_partial_refund_finishes() {
+    void full_refund_is_rejected_until_open_partial_refund_finishes() {
         register();
         long part = accepted("part", 450);
         assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_RESERVED);
@@ -53,7 +53,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void waits_for_pending_dashboard_refund() {
+    void full_refund_is_rejected_while_dashboard_refund_is_pending() {
         register();
         DashboardProvider.Refund byHand = provider.make(null, 3_000);
         byHand.status = Status.PENDING;
@@ -70,7 +70,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void earlier_external_refund_is_not_flagged_as_duplicate() {
+    void remaining_balance_is_refunded_without_review_after_equal_dashboard_refund() {
         register();
         ask("too-much", 10_001);
         provider.make(null, 5_000);
@@ -81,7 +81,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void earlier_operator_refund_needs_no_review() {
+    void remaining_balance_is_refunded_without_review_after_operators_partial_refund() {
         register();
         work(books.askAsOperator(5_000));
 
@@ -90,7 +90,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void external_refund_after_request_stops_send() {
+    void full_refund_needs_review_if_dashboard_refund_follows_its_request() {
         captured = 4_000;
         registrations.register(payment(id, euros(4_000)));
         long all = job(askForAll("all", null));
@@ -103,7 +103,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejected_second_request_stays_rejected_after_first_refund_is_returned() {
+    void second_full_refund_stays_rejected_even_after_first_is_returned() {
         register();
         long first = job(askForAll("first", 10_000L));
         assertThat(askForAll("second", 10_000L)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RefundWithoutPaymentIdTest extends ReadablePayment {
 
     @Test
-    void webhook_without_payment_id_during_payment_fetch_stops_send() {
+    void refund_is_not_sent_if_unidentified_webhook_arrives_while_fetching_payment() {
         long job = books.accept(3_000);
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
@@ -33,7 +33,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void unmatched_settlement_line_imported_while_fetching_payment_stops_send() {
+    void refund_is_not_sent_if_settlement_file_just_showed_equal_refund() {
         long job = books.accept(3_000);
         duringRead = () -> books.importLine(
                 new ReportedRefund(provider.make(null, 3_000).id, List.of(), THIRTY, ReportedRefund.Status.SUCCEEDED));
@@ -44,7 +44,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void webhook_without_payment_id_during_payment_fetch_stops_manual_payout() {
+    void manual_payout_is_rejected_if_unidentified_webhook_arrives_while_fetching_payment() {
         long job = failed();
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
@@ -60,7 +60,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void unmatched_settlement_line_of_any_amount_stops_callers_retry() {
+    void retried_refund_waits_if_settlement_file_shows_refund_of_unknown_payment() {
         failed();
         rejection = null;
         long retry = books.accept(3_000);
@@ -75,7 +75,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void unmatched_webhook_delays_sends_only_until_providers_list_catches_up() {
+    void refund_waits_after_unidentified_webhook_until_providers_list_is_current() {
         visibilityDelay = Duration.ofHours(1);
         books.tell(ProviderEvent.changed("thin-" + provider.name, "re-foreign-" + provider.name));
         long job = books.accept(3_000);
@@ -88,7 +88,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void webhook_about_unrelated_refund_delays_send_only_once() {
+    void webhook_about_unrelated_refund_delays_our_refund_only_once() {
         long job = books.accept(3_000);
         unanswered = "re-foreign-" + provider.name;
         duringRead = () -> books.tell(ProviderEvent.changed("thin-" + provider.name, unanswered));

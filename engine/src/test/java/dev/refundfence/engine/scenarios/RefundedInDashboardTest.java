@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class RefundedInDashboardTest extends ReadablePayment {
 
     @Test
-    void dashboard_refund_with_our_key_is_found_before_resend() {
+    void declined_refund_succeeds_if_dashboard_refund_has_its_idempotency_key() {
         rejection = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -61,7 +61,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void operator_cannot_record_different_amount_while_our_send_could_arrive() {
+    void operator_cannot_record_different_amount_while_timed_out_request_could_arrive() {
         rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
@@ -79,7 +79,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_replacing_our_pending_refund_is_found_despite_equal_total() {
+    void detects_dashboard_refund_that_replaced_our_failed_refund_of_same_amount() {
         pends = true;
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
@@ -92,7 +92,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void failed_dashboard_refund_triggers_check_that_finds_its_replacement() {
+    void detects_second_dashboard_refund_when_webhook_says_first_one_failed() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
         provider.make(null, 3_000);
@@ -114,7 +114,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void unapproved_operator_request_is_checked_for_duplicates() {
+    void manual_payout_of_unapproved_refund_is_rejected_after_equal_refund() {
         turn(books.accept(3_000));
         var asked = (IntakeResult.Accepted)
                 store.refundIntake.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
@@ -140,7 +140,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void confirming_refund_from_settlement_file_needs_approval() {
+    void marking_refund_succeeded_based_on_settlement_file_needs_approval() {
         rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         turn(job);
@@ -161,7 +161,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void mistyped_refund_id_moves_to_its_own_payment() {
+    void refund_id_entered_on_wrong_payment_is_reassigned_when_webhook_arrives() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);
@@ -188,7 +188,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_linked_to_our_refund_is_polled_for_failure() {
+    void refund_becomes_returned_if_dashboard_refund_that_paid_it_fails() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);

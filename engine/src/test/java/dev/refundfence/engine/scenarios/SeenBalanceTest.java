@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SeenBalanceTest extends PaymentWithAPast {
 
     @Test
-    void double_click_with_new_key_is_rejected() {
+    void repeated_request_with_new_key_is_rejected_because_expected_balance_changed() {
         register();
         work(job(askHavingSeen("first", 3_000, 10_000)));
 
@@ -28,7 +28,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void request_rejected_for_outdated_balance_stays_rejected_after_balance_returns() {
+    void request_rejected_for_outdated_balance_stays_rejected_even_if_balance_matches_again() {
         register();
         long first = job(askHavingSeen("first", 3_000, 10_000));
         isDown = true;
@@ -42,7 +42,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void provider_is_checked_before_rejecting_request_that_expects_different_balance() {
+    void request_is_accepted_if_expected_balance_matches_providers_but_not_ours() {
         registrations.register(payment(id, euros(4_000)));
         provider.make(null, 500);
 

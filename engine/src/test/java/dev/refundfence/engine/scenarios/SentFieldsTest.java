@@ -98,7 +98,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"'', true, 500, true", "false, true, 500, true", "true, false, 500, ", "'', true, 0, "})
-    void request_decides_whether_stripe_refunds_fee_of_direct_charge(
+    void request_field_decides_whether_stripe_refunds_application_fee(
             String setting, boolean field, long fee, String sent) {
         String direct = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.captureDirectCharge("acct_club", direct, 10_000, "EUR", fee);
@@ -115,7 +115,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"true, , reversal_declined", ", true, failed", "false, false, succeeded"})
-    void inapplicable_field_is_not_silently_dropped(Boolean transfer, Boolean fee, String outcome) {
+    void refund_is_declined_if_it_reverses_nonexistent_transfer_or_fee(Boolean transfer, Boolean fee, String outcome) {
         String ordinary = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.capture(ordinary, 10_000, "EUR");
         plain.register(ordinary);
@@ -127,7 +127,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({", false", "false, true"})
-    void ambiguous_or_contradictory_fields_stop_send(Boolean transfer, Boolean fee) {
+    void refund_is_not_sent_if_stripe_connect_options_are_missing_or_contradictory(Boolean transfer, Boolean fee) {
         assertThat(plain.turn(plain.accept(request(Map.of(), flags(transfer, fee)))))
                 .isEqualTo("check_payment");
         assertThat(stripe.receivedFields(payment)).isEmpty();
@@ -135,7 +135,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"true, true, Miller", "true, false, ", "false, true, "})
-    void metadata_is_sent_only_if_account_allows_it(boolean atRequest, boolean atSend, String sent) {
+    void metadata_is_sent_to_provider_only_if_setting_is_enabled(boolean atRequest, boolean atSend, String sent) {
         long job = (atRequest ? sending : plain).accept(request(GUEST, REVERSAL));
 
         assertThat((atSend ? sending : plain).turn(job)).isEqualTo("succeeded");
@@ -144,7 +144,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void largest_allowed_metadata_is_sent_without_overwriting_our_keys() {
+    void callers_metadata_cannot_overwrite_metadata_that_we_send_to_stripe() {
         RealAdapter account = atStripe(Map.of("send-metadata", "true", "order-number-from", "payment-id"));
         String trick = "x&metadata[provider_key]=forged&amount=1\n退";
         Map<String, String> metadata = labels(43);
@@ -222,7 +222,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void error_explains_field_and_omits_personal_data() {
+    void validation_error_names_invalid_field_without_revealing_personal_data() {
         assertThat(rejection(plain, request(Map.of(), Map.of("reverse_transfers", true))))
                 .isEqualTo(
                         "provider_fields.reverse_transfers is not supported by the payment's provider; the supported fields are refund_application_fee, reverse_transfer");
@@ -245,7 +245,7 @@ class SentFieldsTest {
     // What a key and an approval cover
 
     @Test
-    void repeated_request_must_match_sent_fields_even_after_erasure() {
+    void repeated_request_with_different_fields_conflicts_even_after_data_erasure() {
         long job = sending.accept(request(GUEST, REVERSAL));
         sending.turn(job);
         assertThat(stripe.events().getLast()).as("Stripe's echo").contains("Miller");
@@ -364,7 +364,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void option_to_skip_transfer_reversal_appears_only_if_one_was_requested() {
+    void operator_can_resend_without_transfer_reversal_only_if_refund_requested_one() {
         stripe.rejectNext(payment, "\"code\":\"a_new_code\"");
         long job = sending.accept(request(Map.of("note", "&reverse_transfer=true"), flags(false, null)));
         sending.turn(job);

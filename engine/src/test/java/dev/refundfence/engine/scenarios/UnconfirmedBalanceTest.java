@@ -28,7 +28,7 @@ class UnconfirmedBalanceTest {
             StoreFixture.request(books.balance().payment().paymentId(), 10_000);
 
     @Test
-    void rejected_request_is_accepted_on_retry_once_dashboard_refund_fails() {
+    void rejected_full_refund_is_accepted_on_retry_once_dashboard_refund_fails() {
         books.tell(provider.event(reported, Form.FULL));
         assertThat(rejection()).isEqualTo(RejectionCode.BALANCE_RESERVED);
 

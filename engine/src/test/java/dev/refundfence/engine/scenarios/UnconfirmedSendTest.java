@@ -60,7 +60,7 @@ class UnconfirmedSendTest extends ReadablePayment {
     }
 
     @Test
-    void retry_does_not_wait_if_provider_responded() {
+    void new_refund_is_sent_immediately_if_earlier_one_was_clearly_declined() {
         rejection = new ProviderOutcome.Declined("card_gone");
         assertThat(turn(books.accept(3_000))).isEqualTo("failed");
         rejection = null;

@@ -27,12 +27,12 @@ class UnsentRefundTest {
     private final Worker worker = new Worker(STORE.pool, provider);
 
     @Test
-    void is_sent_after_inconclusive_lookup() {
+    void never_sent_refund_is_sent_even_if_lookup_is_inconclusive() {
         assertThat(nextAfterAnUnansweredLookup(STORE.newClaim(), null)).isEqualTo(NextAction.SEND);
     }
 
     @Test
-    void is_not_sent_if_lookup_returns_refund_id() {
+    void refund_is_not_sent_if_inconclusive_lookup_returns_a_refund_id() {
         Fence stalled = STORE.newClaim();
 
         assertThat(nextAfterAnUnansweredLookup(stalled, "re-unclear-" + stalled.jobId()))
@@ -40,7 +40,7 @@ class UnsentRefundTest {
     }
 
     @Test
-    void is_not_resent_if_send_had_started() {
+    void possibly_sent_refund_is_not_resent_after_inconclusive_lookup() {
         assertThat(nextAfterAnUnansweredLookup(STORE.newStartedSend(), null)).isEqualTo(NextAction.RECONCILE);
     }
 

@@ -38,7 +38,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, POSSIBLE_DUPLICATE"})
-    void review_ends_when_external_refund_is_returned(long minor, ReviewReason reason) {
+    void refund_in_review_is_sent_once_conflicting_dashboard_refund_is_returned(long minor, ReviewReason reason) {
         long job = inReviewBesideDashboardRefund(minor);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(reason);
 
@@ -48,7 +48,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void review_caused_by_dispute_ends_with_dispute() {
+    void refund_declined_because_of_dispute_is_sent_once_dispute_ends() {
         rejection = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
         long job = books.accept(3_000);
         turn(job);
@@ -64,7 +64,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_stays_in_review_while_second_dashboard_refund_could_duplicate_it() {
+    void refund_stays_in_review_if_only_one_of_two_dashboard_refunds_fails() {
         long job = inReviewBesideDashboardRefund(3_000);
         refundInDashboard();
 
@@ -74,7 +74,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_sent_if_dashboard_refund_fails_just_before_review() {
+    void refund_is_sent_if_duplicate_dashboard_refund_fails_just_before_review_starts() {
         long job = books.accept(3_000);
         refundInDashboard();
 
@@ -84,7 +84,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_stays_in_review_until_operators_proposal_is_rejected() {
+    void refund_stays_in_review_while_operators_proposal_awaits_approval() {
         long job = inReviewBesideDashboardRefund(3_000);
         long proposal = propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
@@ -96,7 +96,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void earlier_goodwill_refund_does_not_keep_review_open() {
+    void small_earlier_refund_does_not_keep_possible_duplicate_in_review() {
         turn(books.askAsOperator(500));
         long job = inReviewBesideDashboardRefund(3_000);
 
@@ -106,7 +106,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void capture_webhook_during_payment_fetch_triggers_another_fetch() {
+    void refund_is_retried_if_capture_webhook_arrives_while_fetching_payment() {
         long job = books.accept(3_000);
         duringRead = () -> books.inbox.wakeRefundsAwaitingCapture(books.source(), List.of(provider.name));
 
@@ -116,7 +116,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_waits_after_failed_capture_until_recapture() {
+    void refund_waits_after_capture_fails_until_payment_is_captured_again() {
         long job = waitingAfterFailedCapture();
 
         books.inbox.reverseUncollected(books.source(), new WebhookMessage.Collected(provider.name, CAPTURE_FAILED));
@@ -125,7 +125,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_sent_when_capture_succeeds_after_confirmed_capture_failure() {
+    void refund_is_sent_after_recapture_even_if_operators_confirmed_failed_capture() {
         long job = waitingAfterFailedCapture();
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
 
@@ -139,7 +139,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"true, OPEN, ''", "false, OPEN, ''", "false, LOST, confirmed 3000", "false, WON, reported 10000"})
-    void dispute_accounts_for_providers_decline_but_not_for_dashboard_refunds(
+    void chargeback_without_dispute_id_is_merged_with_known_dispute(
             boolean isDisputeHeardFirst, Dispute.Status status, String besidesOtherMoney) {
         Origin proof = books.source().with(Origin.Grade.PROOF);
         Runnable report = () -> books.inbox.store(proof, dispute(status));
@@ -158,7 +158,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void unverified_reversal_blocks_balance_even_if_dispute_is_open() {
+    void unverified_chargeback_makes_whole_payment_unrefundable_during_open_dispute() {
         books.show(dispute(Dispute.Status.OPEN));
 
         books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), null, PaymentHint.ANY_DISPUTE));
@@ -167,7 +167,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void full_chargeback_ends_review_even_without_dispute_opened_webhook() {
+    void refund_in_review_is_closed_as_paid_after_full_chargeback() {
         rejection = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
         long job = books.accept(3_000);
         turn(job);
@@ -236,7 +236,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_skips_backoff_once_blocking_dashboard_refund_fails() {
+    void waiting_refund_is_retried_promptly_once_duplicate_dashboard_refund_fails() {
         long job = books.accept(3_000);
         var reported = provider.make(null, 3_000);
         unlisted = 1;
@@ -252,7 +252,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void webhook_before_pending_response_triggers_immediate_lookup() {
+    void pending_refund_is_looked_up_immediately_if_webhook_arrived_before_response() {
         pends = true;
         long job = books.accept(3_000);
 
@@ -266,7 +266,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void failed_lookup_is_retried_before_next_poll() {
+    void failed_lookup_is_retried_sooner_than_normal_polling_interval() {
         Fence send = store.newClaim();
         store.callAndWrite(send, NextAction.SEND, new ProviderOutcome.Pending("pr-" + send.jobId(), "queued"));
         Duration poll = plannedWait(send.jobId());
@@ -278,7 +278,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void cancelling_in_review_clears_proposal_and_frees_balance() {
+    void cancelling_refund_in_review_drops_its_proposal_and_unblocks_other_refund() {
         refundInDashboard();
         long kept = books.accept(2_000);
         long job = books.accept(5_000);

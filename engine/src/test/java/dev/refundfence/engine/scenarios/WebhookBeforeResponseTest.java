@@ -42,7 +42,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_fetched_immediately_if_webhook_arrives_without_response() {
+    void payment_is_fetched_immediately_if_webhook_arrives_but_request_times_out() {
         rejection = new Unknown("timeout");
         duringSend = () -> hint(3_000);
 
@@ -61,7 +61,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_still_fetched_if_first_webhook_showed_unexpected_total() {
+    void payment_is_fetched_if_first_of_two_webhooks_shows_unexpected_refunded_total() {
         books.turn(job, () -> {
             hint(1_000);
             hint(3_000);
@@ -71,7 +71,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_still_fetched_if_second_webhook_showed_unexpected_total() {
+    void payment_is_fetched_if_second_of_two_webhooks_shows_unexpected_refunded_total() {
         books.turn(job, () -> {
             hint(3_000);
             hint(1_000);
@@ -81,7 +81,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_still_fetched_if_webhook_reported_dashboard_refund() {
+    void payment_is_fetched_if_dashboard_refund_webhook_arrives_before_our_response() {
         books.turn(job, () -> {
             books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
             hint(3_000);

@@ -30,7 +30,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void new_payment_is_checked_with_provider_if_settlement_lines_conflict(boolean trueLineFirst) {
+    void provider_is_queried_if_two_rows_assign_refund_to_different_payments(boolean trueLineFirst) {
         String wrong = "wrong-" + provider.name;
         books.importLine(line(trueLineFirst ? late : wrong, Status.SUCCEEDED));
         books.importLine(line(trueLineFirst ? wrong : late, Status.SUCCEEDED));
@@ -43,7 +43,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void new_payment_is_checked_if_its_refund_was_filed_elsewhere() {
+    void newly_registered_payment_is_fetched_if_its_refund_is_recorded_on_another() {
         books.importLine(line(provider.name, Status.SUCCEEDED));
         books.importLine(line(late, Status.SUCCEEDED));
 
@@ -53,7 +53,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void line_wrongly_marked_failed_does_not_hide_later_successful_line() {
+    void refund_listed_as_failed_then_succeeded_is_verified_with_provider() {
         books.importLine(line(late, Status.FAILED));
         books.importLine(line(late, Status.SUCCEEDED));
 
@@ -63,7 +63,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void later_line_with_only_charge_id_keeps_refund_on_its_payment() {
+    void refund_stays_on_its_payment_if_later_row_has_only_charge_id() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(new ReportedRefund(id, List.of("charge-" + late), THIRTY, Status.SUCCEEDED));
 
@@ -73,7 +73,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_checked_if_operators_linked_its_refund_elsewhere() {
+    void payment_is_fetched_if_operators_assigned_its_refund_to_another_payment() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);
@@ -98,7 +98,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void new_payment_is_checked_if_settlement_line_has_wrong_payment_id() {
+    void payment_is_fetched_if_row_pairs_its_charge_with_unknown_payment_id() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(
                 new ReportedRefund(id, List.of("wrong-" + provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
@@ -109,7 +109,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_checked_if_settlement_line_assigned_its_charge_elsewhere() {
+    void payment_is_fetched_if_row_pairs_its_charge_with_another_registered_payment() {
         register(late);
         books.importLine(new ReportedRefund(id, List.of(provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
 
@@ -119,7 +119,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void conflicting_settlement_line_does_not_reduce_balance_before_provider_check() {
+    void refund_listed_under_two_payments_is_not_deducted_from_second_before_verification() {
         books.importLine(line(provider.name, Status.SUCCEEDED));
         books.importLine(line(late, Status.SUCCEEDED));
         register(late);

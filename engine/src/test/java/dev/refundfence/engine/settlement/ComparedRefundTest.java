@@ -15,7 +15,7 @@ class ComparedRefundTest {
     private static final Money AMOUNT = new Money(4_500, "EUR");
 
     @Test
-    void second_refund_at_provider_counts_as_duplicate_until_bank_returns_it() {
+    void second_payout_in_settlement_file_is_flagged_as_duplicate_unless_returned() {
         assertThat(compared(Status.SUCCEEDED).difference()).isEqualTo(DifferenceKind.TWICE);
 
         ComparedRefund returned = compared(Status.SUCCEEDED, Status.RETURNED);

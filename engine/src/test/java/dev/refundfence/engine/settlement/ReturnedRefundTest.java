@@ -39,7 +39,7 @@ class ReturnedRefundTest {
     }
 
     @Test
-    void refund_returned_later_is_still_recognized_in_older_settlement_file() {
+    void returned_refund_still_matches_settlement_file_that_predates_its_return() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED));
 
         assertThat(statement.differences())

@@ -19,7 +19,10 @@ public record Rejection(Reason reason, String detail) {
     public enum Reason implements ProblemCode {
         /** The idempotency key was already used for a different request. Use a new key for each operation. */
         IDEMPOTENCY_KEY_CONFLICT(422, "Idempotency-Key reused with different parameters"),
-        /** {@code ref_tx} refers to the request itself, or to an entry that is not a debit. Set it to the debit's idempotency key. */
+        /**
+         * {@code ref_tx} refers to the request itself, or to an entry that is not a debit. Set {@code ref_tx} to the debit's idempotency
+         * key.
+         */
         REF_TX_INVALID(422, "ref_tx invalid"),
         /** The currency is not an ISO 4217 currency with a minor unit. Use a code such as {@code EUR}. */
         CURRENCY_INVALID(422, "Currency invalid"),

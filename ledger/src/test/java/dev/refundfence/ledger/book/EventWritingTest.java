@@ -22,7 +22,7 @@ class EventWritingTest {
     private final Shop shop = Shop.with(ledger, 1000);
 
     @Test
-    void rolled_back_entry_writes_no_event() {
+    void rolled_back_refund_creates_no_webhook_event() {
         shop.book(shop.debit("pay-1", 500));
         EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
         ledger.transactions().run(sql -> TransactionResult.rollBack(Posting.post(sql, refund, RefundTiming.AT_ONCE)));
@@ -32,7 +32,7 @@ class EventWritingTest {
     }
 
     @Test
-    void invalid_refund_leaves_no_event() {
+    void invalid_refund_creates_no_webhook_event() {
         shop.book(shop.debit("pay-1", 500));
         shop.rejection(new EntryRequest.Refund(shop.key("refund-1"), "pay-1", new Movement(Shop.WALLET, 300, "USD")));
         assertThat(due()).isZero();
@@ -51,7 +51,7 @@ class EventWritingTest {
     }
 
     @Test
-    void event_pagination_uses_index() throws SQLException {
+    void query_for_due_webhook_events_uses_index() throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement();
                 ResultSet plan = statement.executeQuery("EXPLAIN FORMAT=TRADITIONAL SELECT id FROM webhook_events"

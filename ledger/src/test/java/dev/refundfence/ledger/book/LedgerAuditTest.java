@@ -66,19 +66,19 @@ class LedgerAuditTest {
     }
 
     @Test
-    void detects_tampered_pending_total() throws SQLException {
+    void detects_tampered_total_of_pending_refunds() throws SQLException {
         damage("UPDATE wallet_tx SET pending_minor = 19 WHERE tx_id = 'pay-5'");
         assertFound("pending_minor of a debit: " + shop.caller() + "/pay-5 is stored as 19, but the entries give 20");
     }
 
     @Test
-    void detects_settlement_unlinked_from_debit() throws SQLException {
+    void detects_settlement_whose_debit_is_not_marked_settled() throws SQLException {
         damage("UPDATE wallet_tx SET settled_at = NULL WHERE tx_id = 'pay-4'");
         assertFound("settlements of a debit: " + shop.caller() + "/pay-4 is stored as 0, but the entries give 1");
     }
 
     @Test
-    void detects_debit_marked_settled_manually() throws SQLException {
+    void detects_debit_marked_settled_without_settlement_entry() throws SQLException {
         damage("DELETE FROM wallet_tx WHERE tx_id = 'settle-4'");
         assertFound("settlements of a debit: " + shop.caller() + "/pay-4 is stored as 1, but the entries give 0");
     }

@@ -88,7 +88,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void refund_waits_for_its_uncommitted_debit_and_then_refunds_it() throws Exception {
+    void refund_waits_for_concurrent_debit_to_commit_and_then_succeeds() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -101,7 +101,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void debit_waits_for_its_uncommitted_refund_and_is_then_cancelled() throws Exception {
+    void debit_is_cancelled_if_its_concurrent_refund_commits_first() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -144,7 +144,7 @@ class LedgerConcurrencyTest {
 
     /** The test's session has written more, so InnoDB aborts the book's session. */
     @Test
-    void deadlock_is_retried_and_recorded_once() throws Exception {
+    void debit_is_retried_after_deadlock_and_charged_once() throws Exception {
         for (int i = 0; i < 20; i++) {
             sessions.holdKey(shop.caller(), "ballast-" + i);
         }
@@ -207,7 +207,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void repeated_request_waits_for_final_status_of_refund_being_completed() throws Exception {
+    void duplicate_request_waits_while_pending_refund_completes_and_returns_final_status() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);
@@ -224,7 +224,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void concurrent_completions_finish_refund_once() throws Exception {
+    void pending_refund_completed_by_two_threads_changes_status_once() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdDebit(shop, "refund-1");

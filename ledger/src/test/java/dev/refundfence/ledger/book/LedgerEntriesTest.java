@@ -71,7 +71,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void keys_are_scoped_to_caller() {
+    void two_callers_can_use_same_idempotency_key_independently() {
         Shop one = shop(1000);
         Shop two = shop(1000);
         assertThat(one.book(one.debit("pay-1", 100)).replayed()).isFalse();
@@ -131,7 +131,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void refund_of_a_rejected_debit_has_nothing_to_refund() {
+    void refunding_rejected_debit_returns_nothing_to_refund() {
         Shop shop = shop(100);
         shop.book(shop.debit("pay-1", 500));
         assertThat(shop.status(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Status.NOTHING_TO_REFUND);
@@ -155,7 +155,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void second_refund_of_a_cancelled_debit_has_nothing_to_refund() {
+    void second_refund_of_cancelled_debit_returns_nothing_to_refund() {
         Shop shop = shop(1000);
         EntryResult first = shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 300))).isEqualTo(Status.NOTHING_TO_REFUND);
@@ -163,14 +163,14 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void refund_under_the_key_of_a_cancelled_debit_is_rejected() {
+    void refund_cannot_reuse_idempotency_key_of_cancelled_debit() {
         Shop shop = shop(1000);
         shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(shop.rejection(shop.refund("pay-1", "pay-0", 300))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
     }
 
     @Test
-    void refund_that_does_not_match_debit_leaves_idempotency_key_unused() {
+    void refund_rejected_for_wrong_wallet_or_currency_can_reuse_its_key() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 0);
         shop.book(shop.debit("pay-1", 300));
@@ -187,7 +187,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void request_with_mismatched_wallet_stores_nothing() {
+    void request_with_unknown_wallet_or_wrong_currency_stores_nothing() {
         Shop shop = shop(1000);
         Movement nowhere = new Movement("nowhere", 100, "TWD");
         Movement dollars = new Movement(Shop.WALLET, 100, "USD");
@@ -223,7 +223,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void repeated_batch_moves_no_money() {
+    void repeating_a_series_of_requests_leaves_balance_unchanged() {
         Shop shop = shop(100_000);
         List<EntryRequest> batch = IntStream.range(0, 40)
                 .mapToObj(i ->
@@ -240,7 +240,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void rejects_reopening_wallet_with_different_values() {
+    void rejects_creating_existing_wallet_with_different_currency_or_balance() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
         assertThat(open(shop, "TWD", 1000))

@@ -43,7 +43,7 @@ class RulesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 1_000_000_000_000_000L})
-    void boundary_amount_is_valid(long amount) {
+    void minimum_and_maximum_amounts_are_valid(long amount) {
         assertThat(reason(debit(new Movement("w", amount, "TWD")))).isEmpty();
     }
 
@@ -54,7 +54,7 @@ class RulesTest {
     }
 
     @Test
-    void refund_that_references_its_own_key_is_invalid() {
+    void refund_that_names_itself_as_its_debit_is_invalid() {
         assertThat(reason(new EntryRequest.Refund(KEY, KEY.txId(), new Movement("w", 1, "TWD"))))
                 .contains(Reason.REF_TX_INVALID);
     }
@@ -68,7 +68,7 @@ class RulesTest {
     }
 
     @Test
-    void request_hash_differs_when_text_moves_between_fields() {
+    void different_requests_hash_differently_even_if_their_concatenated_fields_match() {
         assertThat(debit(new Movement("w1", 12, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w", 112, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w11", 2, "TWD")).hash());

@@ -33,7 +33,7 @@ class SeenNoncesTest {
     }
 
     @Test
-    void pruning_deletes_more_than_one_page() throws SQLException {
+    void pruning_deletes_all_expired_nonces_even_beyond_one_batch() throws SQLException {
         try (Connection session = ledger.session();
                 PreparedStatement rows = session.prepareStatement("INSERT INTO request_nonces VALUES ('" + caller
                         + "', '/p', ?, UTC_TIMESTAMP(6) - INTERVAL 400 SECOND)")) {
@@ -48,7 +48,7 @@ class SeenNoncesTest {
     }
 
     @Test
-    void pruning_reads_only_expired_nonces() throws SQLException {
+    void query_that_deletes_expired_nonces_uses_index() throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement();
                 ResultSet plan = statement.executeQuery("EXPLAIN FORMAT=TRADITIONAL DELETE FROM request_nonces"

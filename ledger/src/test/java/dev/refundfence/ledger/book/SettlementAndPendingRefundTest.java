@@ -49,7 +49,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void settlement_moves_no_money_and_is_idempotent() {
+    void settling_debit_leaves_wallet_balance_unchanged_and_is_idempotent() {
         Shop shop = shop();
         EntryResult first = shop.book(shop.settlement("settle-1", "pay-1"));
         assertThat(first)
@@ -92,7 +92,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void unsuccessful_debit_has_nothing_to_settle() {
+    void settling_rejected_or_cancelled_debit_returns_nothing_to_settle() {
         Shop shop = shop();
         shop.book(shop.debit("pay-2", 5000));
         shop.book(shop.refund("refund-3", "pay-3", 100));
@@ -144,7 +144,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void pending_refund_reserves_its_amount_on_the_debit() {
+    void pending_refund_reduces_amount_that_can_still_be_refunded() {
         Shop shop = shopWithPending(300);
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 201))).isEqualTo(Status.EXCEEDS_REFUNDABLE);
         assertThat(shop.status(shop.refund("refund-3", "pay-1", 200))).isEqualTo(Status.OK);
@@ -154,7 +154,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void pending_refund_that_succeeds_moves_balance_once() {
+    void pending_refund_credits_wallet_once_when_it_succeeds() {
         Shop shop = shopWithPending(200);
         EntryResult ended = made(shop.finish("refund-1", PendingOutcome.OK));
         assertThat(ended.status()).isEqualTo(Status.OK);
@@ -181,7 +181,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void entry_that_moves_no_money_is_never_pending() {
+    void rejected_or_zero_amount_refund_finishes_immediately_instead_of_pending() {
         Shop shop = shop();
         assertThat(shop.bookPending("refund-1", "pay-1", 501).status()).isEqualTo(Status.EXCEEDS_REFUNDABLE);
         EntryResult tombstone = shop.bookPending("refund-2", "pay-2", 100);
@@ -194,7 +194,7 @@ class SettlementAndPendingRefundTest {
 
     @ParameterizedTest
     @EnumSource(PendingOutcome.class)
-    void only_pending_refund_can_be_finished(PendingOutcome ending) {
+    void only_pending_refund_can_be_marked_succeeded_or_failed(PendingOutcome ending) {
         Shop shop = shop();
         EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 100));
         shop.book(shop.refund("refund-2", "pay-1", 500));

@@ -60,7 +60,7 @@ class StateTableTest {
     }
 
     @Test
-    void transitions_are_immutable() {
+    void list_of_allowed_transitions_cannot_be_modified() {
         AllowedChange<DebitState> row = new AllowedChange<>(DebitState.SETTLED, Cause.REFUND, DebitState.REFUNDED);
         assertThatThrownBy(() -> StateTable.DEBITS.allowedChanges().add(row))
                 .isInstanceOf(UnsupportedOperationException.class);
@@ -91,7 +91,7 @@ class StateTableTest {
     }
 
     @Test
-    void every_refund_transition_is_defined() {
+    void every_status_change_of_refund_is_allowed_by_state_table() {
         assertThat(Stream.of(Transition.values())
                         .map(transition -> new AllowedChange<>(transition.from, transition.cause, transition.to)))
                 .isSubsetOf(StateTable.ENTRIES.allowedChanges());

@@ -92,7 +92,7 @@ class WorkedExamplesTest {
     }
 
     @Test
-    void pending_refund_returns_202_then_200() {
+    void refund_request_returns_202_while_pending_and_200_once_finished() {
         caller.debit("pay-1", 100);
         EntryKey refund = new EntryKey(caller.caller(), "refund-1");
         ledger.book()

@@ -40,7 +40,7 @@ class ApiDocumentTest {
     }
 
     @Test
-    void document_lists_exactly_the_implemented_endpoints() {
+    void openapi_document_lists_exactly_the_implemented_endpoints() {
         List<String> documented = document.path("paths").properties().stream()
                 .flatMap(path -> path.getValue().propertyNames().stream()
                         .map(method -> method.toUpperCase(Locale.ROOT) + " " + path.getKey()))
@@ -66,7 +66,7 @@ class ApiDocumentTest {
     }
 
     @Test
-    void documented_fields_match_json() {
+    void openapi_schema_lists_response_fields_under_their_json_names() {
         JsonNode schema = document.at("/components/schemas/EntryResult");
         assertThat(schema.path("properties").propertyNames()).contains("refunded_minor", "ref_tx");
         assertThat(schema.path("required").values())

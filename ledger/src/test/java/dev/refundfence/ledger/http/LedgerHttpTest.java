@@ -46,7 +46,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void business_rejection_returns_200_and_same_result_on_retry() {
+    void insufficient_funds_returns_200_and_same_result_on_retry() {
         assertThat(caller.debit("pay-1", 5000).text("status")).isEqualTo("INSUFFICIENT_FUNDS");
         Response again = caller.debit("pay-1", 5000);
         assertThat(again.status()).isEqualTo(200);

@@ -83,7 +83,7 @@ class RejectedCallsTest {
         "w, 300, USD, currency_mismatch",
         "v, 300, TWD, account_unknown"
     })
-    void rejects_semantically_invalid_request(String account, long amount, String currency, String code) {
+    void invalid_amount_currency_or_wallet_returns_422(String account, long amount, String currency, String code) {
         Response response = caller.post(
                 DEBITS,
                 "pay-1",
@@ -121,7 +121,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void path_and_method_are_checked_first() {
+    void unknown_path_returns_404_and_wrong_method_returns_405() {
         assertThat(caller.get("/ledger/v1/nothing").code()).isEqualTo("not_found");
         assertThat(caller.get("/").code()).isEqualTo("not_found");
         Response wrong = caller.get(DEBITS);
@@ -131,7 +131,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void size_is_checked_before_media_type() {
+    void oversized_body_returns_413_even_without_content_type() {
         byte[] large = new byte[64 * 1024 + 1];
         HttpRequest.Builder announced = unsigned().POST(BodyPublishers.ofByteArray(large));
         assertThat(LedgerClient.send(announced).code()).isEqualTo("body_too_large");

@@ -87,7 +87,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void invalid_request_still_consumes_nonce() {
+    void replaying_signed_request_is_rejected_even_if_its_body_was_invalid() {
         HttpRequest.Builder wrong = caller.signed("POST", DEBITS, "pay-1", "{");
         assertThat(LedgerClient.send(wrong).code()).isEqualTo("body_invalid");
         rejected(wrong, "replayed_request");
@@ -100,7 +100,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void signature_also_protects_body_of_lookup_request() {
+    void get_request_with_unsigned_body_is_rejected() {
         byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
         HttpRequest.Builder signed = caller.signed("GET", "/ledger/v1/wallets/w", null, body);
         assertThat(LedgerClient.send(signed).status()).isEqualTo(200);

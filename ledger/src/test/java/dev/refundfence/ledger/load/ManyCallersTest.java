@@ -54,7 +54,7 @@ class ManyCallersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
-    void ledger_matches_its_responses_after_many_concurrent_operations(int wallets) {
+    void balances_agree_with_responses_after_many_concurrent_operations(int wallets) {
         mixed(wallets, 120);
     }
 

@@ -72,7 +72,7 @@ class OneKeyTest {
 
     /** Each holder of the key rolls back while all others wait for it, so InnoDB repeatedly aborts all but one. */
     @Test
-    void invalid_requests_leave_idempotency_key_unused() throws Exception {
+    void idempotency_key_stays_usable_after_many_concurrent_invalid_requests() throws Exception {
         Request request = Request.settlement("settle-1", "pay-1");
 
         Responses responses =

@@ -174,7 +174,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void two_relays_never_send_same_event_concurrently() throws Exception {
+    void two_webhook_senders_never_deliver_same_event_concurrently() throws Exception {
         refunds(Relay.PAGE_SIZE + 5);
         CompletableFuture<Void> sent = new CompletableFuture<>();
         WebhookSender waits = (webhook, event) -> {
@@ -194,7 +194,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void skips_events_locked_by_another_relay() throws SQLException {
+    void webhook_sender_skips_events_locked_by_another_sender() throws SQLException {
         refunds(2);
         try (Connection other = ledger.session();
                 Statement statement = other.createStatement()) {
@@ -208,7 +208,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void event_is_resent_after_relay_crash() throws SQLException {
+    void webhook_is_resent_after_sender_crashes() throws SQLException {
         refunds(1);
         relay((webhook, event) -> {
                     sender.send(webhook, event);
@@ -226,7 +226,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void late_delivery_failure_is_ignored_after_another_relay_takes_over() throws SQLException {
+    void late_delivery_failure_is_ignored_after_another_sender_takes_over() throws SQLException {
         refunds(1);
         DueEvent late = take().getFirst();
         rows.makeDue();
@@ -240,7 +240,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void event_becomes_undeliverable_after_three_days() throws SQLException {
+    void webhook_is_abandoned_after_failing_for_three_days() throws SQLException {
         refunds(1);
         rows.makeOld(3);
         receiver.behaviour = Receiver.status(500);
@@ -251,7 +251,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void relay_skips_events_of_other_callers() throws SQLException {
+    void caller_never_receives_webhooks_of_another_caller() throws SQLException {
         LedgerClient other = LedgerClient.withWallet(ledger, 1000);
         other.refund("refund-1", "pay-1", 300);
         round();
@@ -260,7 +260,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void events_are_pruned_by_age() throws SQLException {
+    void webhook_events_older_than_retention_period_are_deleted() throws SQLException {
         refunds(1);
         rows.makeOld(20);
         ledger.events().prune(Duration.ofDays(21));

@@ -28,7 +28,7 @@ class RefundValuesTest {
 
     // The expected value was computed in Python, as the SHA-256 of payment ID, NUL, amount, NUL, currency.
     @Test
-    void request_hash_is_stable() {
+    void request_hash_matches_independently_computed_value() {
         assertThat(hash("pay-1001", 1500, "TWD"))
                 .isEqualTo("dbea9deebfcef1e8dbecdfd538696485e763eca65ecc68c37556881f83b49313");
     }
@@ -50,7 +50,7 @@ class RefundValuesTest {
     }
 
     @Test
-    void attempts_are_ordered_and_never_negative() {
+    void attempt_numbers_are_comparable_and_cannot_be_negative() {
         assertThat(new Attempt(2)).isGreaterThan(new Attempt(1));
         assertThatThrownBy(() -> new Attempt(-1)).hasMessageContaining("attempt must not be negative");
     }

@@ -76,7 +76,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void the_last_polling_delay_repeats() {
+    void polling_keeps_using_last_delay_once_schedule_runs_out() {
         assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(0))
                 .isEqualTo(Duration.ofMinutes(1));
         assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(2))
@@ -86,7 +86,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void resend_must_reach_provider_before_idempotency_key_expires() {
+    void resends_stop_a_safety_margin_before_idempotency_key_expires() {
         Duration margin = Duration.ofSeconds(2 + 6 + 3600);
 
         assertThat(resending(Resend.REPLAYS_ACCEPTED).resendMargin()).isEqualTo(margin);
@@ -109,7 +109,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void picks_most_trusted_available_lookup_method() {
+    void picks_first_lookup_method_that_works_with_or_without_refund_id() {
         LookupPromise promise = LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
 
         assertThat(promise.bestWay(true)).contains(LookupWay.PROVIDER_ID);

@@ -70,13 +70,13 @@ class ProviderKeyTest {
     }
 
     @Test
-    void different_caller_and_key_with_same_concatenation_get_different_keys() {
+    void idempotency_keys_differ_even_if_caller_and_operation_key_concatenate_equally() {
         assertThat(key("ab", "c", 52)).isNotEqualTo(key("a", "bc", 52));
     }
 
     // Computed by Python from the same digest: its first 128 bits, less six for version 8 and the usual variant.
     @Test
-    void uuid_only_provider_gets_derived_uuid() {
+    void idempotency_key_is_a_uuid_if_provider_requires_one() {
         RefundKey refund = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
         KeyPromise promise = new KeyPromise(Alphabet.UUID, 36, Duration.ZERO, Resend.NO_PROMISE);
 
@@ -86,7 +86,7 @@ class ProviderKeyTest {
     }
 
     @Test
-    void rejects_key_that_would_alter_url() {
+    void rejects_idempotency_key_containing_path_traversal() {
         assertThatIllegalArgumentException().isThrownBy(() -> new ProviderKey("../wallets"));
     }
 }

@@ -39,7 +39,7 @@ class RefundListSearchTest {
     }
 
     @Test
-    void the_amount_alone_never_identifies_a_refund() {
+    void listed_refund_matching_only_our_amount_makes_lookup_ambiguous() {
         assertThat(whole(null, nameless("re_2", 1500))).isEqualTo(new Ambiguous(List.of("re_2")));
         assertThat(whole(null, nameless("re_2", 1500), nameless("re_3", 1500)))
                 .isEqualTo(new Ambiguous(List.of("re_2", "re_3")));
@@ -70,7 +70,7 @@ class RefundListSearchTest {
     }
 
     @Test
-    void two_refunds_with_our_key_are_ambiguous() {
+    void lookup_is_ambiguous_if_two_refunds_have_our_idempotency_key() {
         assertThat(whole(null, named("re_1", OURS.value()), named("re_2", OURS.value())))
                 .isEqualTo(new Ambiguous(List.of("re_1", "re_2")));
     }

@@ -123,7 +123,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
-    void webhook_identifies_failed_refund_made_by_another_system(String name) throws IOException {
+    void failure_webhook_for_refund_made_by_another_system_yields_its_id(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
         fake.failAllRefunds(payment);
@@ -160,7 +160,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void id_of_failed_stripe_charge_or_of_refund_finds_no_payment() throws IOException {
+    void payment_lookup_rejects_id_of_failed_stripe_charge_or_of_refund() throws IOException {
         start("stripe");
         String attempt = ((FakeStripe) fake).addFailedCharge(payment);
 
@@ -198,7 +198,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void paypal_order_resolves_to_its_only_capture() throws Exception {
+    void paypal_order_id_finds_payment_only_if_order_has_one_capture() throws Exception {
         start("paypal");
         var paypal = (FakePayPal) fake;
         String second = paypal.paymentId(2);

@@ -59,22 +59,22 @@ class BatchPagesTest {
     }
 
     @Test
-    void preview_shows_whether_balance_covers_batch() {
+    void preview_shows_whether_our_balance_at_provider_covers_batch() {
         assertThat(ann.open(page).text()).contains("0 of 2 lines checked");
         check();
         assertThat(ann.open(page).text())
-                .contains("1 refund for €15.00", "Check again", "See the provider’s dashboard");
+                .contains("1 refund totaling €15.00", "Check again", "See the provider’s dashboard");
         assertThat(ann.open("/desk/batch/lines?id=" + id).text())
                 .contains("€15.00 Will be refunded", "3 pay-typo Rejected operation_key is missing");
 
         set("totals = JSON_SET(totals, '$[0].balanceMinor', 1000)");
-        assertThat(ann.open(page).text()).contains("€10.00 €5.00 short", "does not cover this batch");
+        assertThat(ann.open(page).text()).contains("€10.00 €5.00 less than needed", "does not cover this batch");
         set("totals = JSON_SET(totals, '$[0].balanceMinor', 1500)");
         assertThat(ann.open(page).text()).contains("Enough").doesNotContain("does not cover");
     }
 
     @Test
-    void preview_shows_provider_fields_and_rejects_unsupported_ones() {
+    void preview_warns_about_columns_that_provider_does_not_support() {
         var request = new BatchLine.Request(
                 new OperationKey("f-" + payment),
                 payment,
@@ -100,19 +100,19 @@ class BatchPagesTest {
 
         assertThat(bob.open("/desk/batch?id=" + withFields).text())
                 .contains(
-                        "This file sets provider fields",
+                        "passed to the provider as extra refund parameters",
                         "This file includes metadata: metadata.guest.",
-                        "The seller keeps the transfer",
+                        "Do not take back the money that was transferred to the seller",
                         "provider_fields.reverse_transfer is not supported by the payment's provider");
     }
 
     @Test
     void preview_shows_remaining_daily_refund_limit() {
         check();
-        assertThat(ann.open(page).text()).contains("batches for shop can refund up to €3.00 more today");
+        assertThat(ann.open(page).text()).contains("the shop shop can refund up to €3.00 more in batches today");
 
         set("totals = JSON_SET(totals, '$[0].amount.minor', " + (DeskFixture.DAILY_LIMIT + 100) + ")");
-        assertThat(ann.open(page).text()).contains("€3.00 over the amount that shop can still refund in batches today");
+        assertThat(ann.open(page).text()).contains("€3.00 more than batches can still refund today");
     }
 
     @Test
@@ -145,7 +145,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void unknown_caller_is_rejected() {
+    void upload_page_rejects_unknown_shop() {
         assertThat(ann.open("/desk/batches/columns?caller=nobody&file=none").text())
                 .contains("must be one of refunds.callers");
     }
@@ -158,7 +158,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void cancel_must_be_confirmed_again_if_batch_was_approved_meanwhile() {
+    void cancelling_asks_again_if_batch_started_after_page_loaded() {
         check();
         DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
         assertThat(bob.open(page).send("/desk/batch/approve").text()).contains("0 of 1 refunded", "Expected to finish");
@@ -199,11 +199,11 @@ class BatchPagesTest {
         }
 
         set("pause = 'low_balance'");
-        assertThat(bob.open(page).text()).contains("are still queued need another €15.00");
+        assertThat(bob.open(page).text()).contains("needs another €15.00 to cover the refunds");
     }
 
     @Test
-    void rejected_lines_stay_in_inbox_until_handled() {
+    void batch_with_unpaid_rows_stays_in_inbox_until_marked_handled() {
         String alert = payment + ".csv has lines that were not refunded";
         check();
         bob.open(page).send("/desk/batch/approve");
@@ -242,7 +242,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void each_warning_has_its_own_unchecked_checkbox() {
+    void preview_has_unchecked_confirmation_box_for_each_type_of_warning() {
         long tickets = uploadWithWarnings();
         DeskClient.Page preview = bob.open("/desk/batch?id=" + tickets);
 
@@ -251,9 +251,9 @@ class BatchPagesTest {
         assertThat(preview.select("input[checked], input[disabled]")).isEmpty();
         assertThat(preview.text())
                 .contains(
-                        "Up to 4 refunds for €37.00",
-                        "Without the lines that have warnings: 1 refund for €10.00",
-                        "3 refunds for €27.00 may not be owed",
+                        "Up to 4 refunds totaling €37.00",
+                        "Excluding the lines that have warnings, this batch has 1 refund totaling €10.00",
+                        "3 refunds totaling €27.00 may not be owed",
                         "The file shows a refund or chargeback 2 lines, €17.00",
                         "Same payment and amount as an earlier line 2 lines, €20.00")
                 .doesNotContain("Approve and send");
@@ -264,12 +264,12 @@ class BatchPagesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                                             | 1 refund for €10.00  | 3 lines for €27.00 | 1001
-            &confirm=REPEATS_LINE                          | 2 refunds for €20.00 | 2 lines for €17.00 | 1001 1002
-            &confirm=REFUNDED_IN_FILE                      | 2 refunds for €17.00 | 2 lines for €20.00 | 1001 1004
-            &confirm=REPEATS_LINE&confirm=REFUNDED_IN_FILE | 4 refunds for €37.00 | Confirmed          | 1001 1002 1003 1004
+            ''                                             | 1 refund totaling €10.00  | 3 lines totaling €27.00 | 1001
+            &confirm=REPEATS_LINE                          | 2 refunds totaling €20.00 | 2 lines totaling €17.00 | 1001 1002
+            &confirm=REFUNDED_IN_FILE                      | 2 refunds totaling €17.00 | 2 lines totaling €20.00 | 1001 1004
+            &confirm=REPEATS_LINE&confirm=REFUNDED_IN_FILE | 4 refunds totaling €37.00 | Refund despite          | 1001 1002 1003 1004
             """)
-    void only_lines_with_all_warnings_confirmed_are_submitted(String ticked, String paid, String rest, String orders) {
+    void row_is_refunded_only_if_approver_confirmed_all_its_warnings(String ticked, String paid, String rest, String orders) {
         long tickets = uploadWithWarnings();
 
         DeskClient.Page dialog = bob.open("/desk/batch/approve?id=" + tickets + ticked);
@@ -283,14 +283,14 @@ class BatchPagesTest {
     }
 
     @Test
-    void batch_lines_with_unconfirmed_warnings_can_be_resubmitted() {
+    void rows_skipped_because_of_warnings_can_be_retried_in_new_batch() {
         long tickets = uploadWithWarnings();
         bob.open("/desk/batch/approve?id=" + tickets + "&confirm=REPEATS_LINE").send("/desk/batch/approve");
         submitLines();
         assertThat(ann.open("/desk").text())
                 .contains(payment + ".csv has lines that were not refunded Lines not refunded: 2");
         assertThat(ann.open("/desk/batch/lines?verdict=REJECTED&id=" + tickets).text())
-                .contains("This line’s warnings were not confirmed", "The file shows a refund or chargeback");
+                .contains("nobody confirmed that the refund is owed", "The file shows a refund or chargeback");
 
         DeskClient.Page filling = ann.open("/desk/batch?id=" + tickets).send("/desk/batch/check-again");
         long again =
@@ -308,7 +308,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void lists_show_order_and_customer_instead_of_generated_key() {
+    void batch_rows_show_order_and_customer_instead_of_operation_key() {
         long tickets = uploadExport(List.of(ticket(1001, 1_000, false)));
 
         DeskClient.Page list = ann.open("/desk/batch/lines?id=" + tickets);
@@ -318,15 +318,15 @@ class BatchPagesTest {
     }
 
     @Test
-    void pause_and_cancel_dialogs_count_the_open_refunds() {
+    void pause_and_cancel_dialogs_show_how_many_refunds_are_in_progress() {
         long tickets = startTwelveTickets();
 
         DeskClient.Page pause = bob.open("/desk/batch/pause?id=" + tickets);
-        assertThat(pause.text()).contains("May still be refunded 10 refunds are in progress", "Will be paused 2 lines");
+        assertThat(pause.text()).contains("May still be refunded 10 refunds are in progress", "Will be paused 2 queued refunds");
         assertThat(pause.send("/desk/batch/pause").text())
                 .contains("Paused by bob", "10 refunds are still in progress and may go through");
         assertThat(bob.open("/desk/batch/cancel?id=" + tickets).text())
-                .contains("May still be refunded 10 refunds are in progress", "Will not be refunded 2 lines");
+                .contains("May still be refunded 10 refunds are in progress", "Will not be refunded 2 queued refunds");
     }
 
     @Test
@@ -352,7 +352,7 @@ class BatchPagesTest {
 
         assertThat(bob.open("/desk/batch?id=" + tickets).text())
                 .contains(
-                        "Up to 3 refunds for €30.00", "Cancelled permanently 1", "refund or chargeback 1 line, €10.00");
+                        "Up to 3 refunds totaling €30.00", "Cancelled permanently 1", "refund or chargeback 1 line, €10.00");
     }
 
     /** Order 1002 repeats the first line, 1004 is refunded in the file, and 1003 has both warnings. */

@@ -73,10 +73,10 @@ class DeskBatchIT {
             assertThat(upload(ann, "operation_key,<img src=x>\r\n1,2\r\n".getBytes(UTF_8))
                             .text())
                     .contains("no refunds were sent", "missing columns: payment_id", "<img src=x>");
-            awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds for €7,200.00");
+            awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds totaling €7,200.00");
             assertThat(ann.assertAccessible().text())
                     .contains(
-                            "1 refund for €40.00 may not be owed",
+                            "1 refund totaling €40.00 may not be owed",
                             "3 lines were rejected",
                             "after subtracting earlier lines",
                             "festival-typo fair-77 12,50 Rejected We cannot find this payment",
@@ -92,7 +92,7 @@ class DeskBatchIT {
                     .follow("Batch summer-festival.csv is awaiting approval")
                     .picture("batch-preview");
             assertThat(bob.press("Review the total").text())
-                    .contains("80 refunds for €7,160.00", "1 line for €40.00, which will move to the inbox");
+                    .contains("80 refunds totaling €7,160.00", "1 line totaling €40.00, whose warnings you did not confirm");
             ann.open(pathOf(bob)).assertAccessible();
             bob.follow("Back to the batch").toggle("the customer may already have this money");
             bob.press("Review the total").press("Approve and send €7,200.00");
@@ -103,13 +103,13 @@ class DeskBatchIT {
             ann.assertAccessible().picture("batch-paused");
             assertThat(bob.open("/desk").text()).contains("Batch summer-festival.csv is paused");
             unfunded.forEach(key -> scene.stripe.topUp(DeskScene.atStripe(key)));
-            bob.open(page).type("How funds were added at Stripe", "transfer 4711");
+            bob.open(page).type("Describe how you added funds at Stripe", "transfer 4711");
             bob.press("Confirm the top-up and resume");
             awaitText(ann, "80 of 81 refunded");
 
             ann.follow("Stop refreshing").follow("Review in bulk for “Fix a problem, then resend");
             assertThat(DeskScene.decide(ann, "Send the refund again", "Apply to selected"))
-                    .contains("1 of 1 saved");
+                    .contains("1 of 1 decisions saved");
             bob.open(scene.page("refund", declined)).press("Approve: ").follow("Batch " + page.replaceAll("\\D", ""));
             awaitText(ann.open(page), "Finished");
             List<String> result = ann.assertAccessible().download("Download the results");
@@ -121,7 +121,7 @@ class DeskBatchIT {
             assertThat(bob.open("/desk/audit?action=export").text()).contains("batch-" + page.replaceAll("\\D", ""));
 
             // The payment fair-77 is known by now, so the same file gets a new preview.
-            awaitText(upload(ann, file.getBytes(UTF_8)), "1 refund for €12.50");
+            awaitText(upload(ann, file.getBytes(UTF_8)), "1 refund totaling €12.50");
             assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no new batch was created");
             assertThat(ann.text()).contains("Already requested 81");
             assertThat(ann.follow("Cancel the batch")
@@ -137,7 +137,7 @@ class DeskBatchIT {
     }
 
     @Test
-    void stripe_export_is_refunded_without_javascript() throws IOException {
+    void uploaded_stripe_payment_export_can_be_refunded_without_javascript() throws IOException {
         List<String> orders = keys("gala-", 12);
         List<String> rows = new ArrayList<>();
         for (String order : orders) {
@@ -153,12 +153,12 @@ class DeskBatchIT {
             uploadExport(bob, rows);
             assertThat(ann.open(pathOf(bob)).text()).contains("This upload is no longer available");
             assertThat(bob.text()).contains("The file has 13 lines", "Failed 1 line Paid 12 lines", "<b>Gala</b>");
-            bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion name", "Winter gala");
+            bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion name (what these refunds are for)", "Winter gala");
             assertThat(bob.press("Check and show the preview").text()).contains("without a thousands separator");
             bob.choose("whole refundable balance").press("Check and show the preview");
 
             String page = pathOf(bob);
-            awaitText(ann.open(page), "12 refunds for €540.00");
+            awaitText(ann.open(page), "12 refunds totaling €540.00");
             assertThat(ann.assertAccessible().text()).contains("Excluded 1").doesNotContain("was rejected");
             awaitText(ann.press("Approve and send €540.00"), "Finished");
             List<String> result = bob.open(page).download("Download the results");
@@ -168,7 +168,7 @@ class DeskBatchIT {
             assertThat(result).noneMatch(line -> line.contains("@example.com"));
             assertThat(result.get(1)).contains(",skipped,", ",Status: failed,");
 
-            uploadExport(ann, rows.reversed()).assertAccessible().type("Occasion name", "winter-gala");
+            uploadExport(ann, rows.reversed()).assertAccessible().type("Occasion name (what these refunds are for)", "winter-gala");
             ann.select("Column with the status", "Captured").press("Check and show the preview");
             assertThat(ann.text()).contains("Select the statuses", "true 12 lines false 1 line");
             awaitText(ann.toggle("false").press("Check and show the preview"), "Already requested");

@@ -106,7 +106,7 @@ class DeskLineIT {
                         .collect(Collectors.joining());
         person.open("/desk/batches/new").select("Shop", CALLER);
         person.page.setInputFiles("#file", new FilePayload("opera.csv", "text/csv", file.getBytes(UTF_8)));
-        awaitText(person.press("Upload and check"), "30 refunds for €1,350.00");
+        awaitText(person.press("Upload and check"), "30 refunds totaling €1,350.00");
         return person.page.url().substring(scene.stack.applicationUrl().length());
     }
 

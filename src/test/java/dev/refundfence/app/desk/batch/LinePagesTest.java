@@ -61,7 +61,7 @@ class LinePagesTest {
     }
 
     @Test
-    void search_results_keep_customer_out_of_urls() {
+    void links_in_search_results_contain_no_customer_name_or_email() {
         file.line("second-" + key, store.payment(), "<b>7</b>", email).start();
 
         Page found = search(email);
@@ -84,7 +84,7 @@ class LinePagesTest {
         String refundKey = page.select("input[name=key]").val();
         assertThat(ann.open("/desk/payment/refund?caller=shop&id=" + payment + "&amount=15&key=" + refundKey)
                         .text())
-                .contains("A batch will also refund €15.00");
+                .contains("A batch is already scheduled to refund €15.00");
     }
 
     @Test
@@ -100,7 +100,7 @@ class LinePagesTest {
     }
 
     @Test
-    void lists_identify_refund_by_order_and_customer() {
+    void refund_lists_show_order_and_customer_instead_of_operation_key() {
         file.start();
         file.submitLines();
         long refund = refundId();
@@ -186,7 +186,7 @@ class LinePagesTest {
     }
 
     @Test
-    void cancelling_batch_line_cannot_cancel_other_refund_with_same_key() {
+    void cancelling_batch_row_leaves_existing_refund_with_same_operation_key_untouched() {
         long other = store.accepted();
         long id = file.line(desk.key(other).operationKey().value(), payment, "", "")
                 .start();
@@ -195,7 +195,7 @@ class LinePagesTest {
         assertThat(line.text()).doesNotContain("Cancel this line");
         assertThat(line.send(WITHDRAW, "id", "" + id, "line", "2", "reason", "voucher")
                         .text())
-                .contains("This line cannot be cancelled");
+                .contains("This line of the batch file cannot be cancelled");
         assertThat(store.rows.job(other).getClosedAt()).isNull();
     }
 

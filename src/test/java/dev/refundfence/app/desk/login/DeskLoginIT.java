@@ -89,7 +89,7 @@ class DeskLoginIT {
     }
 
     @Test
-    void blocks_cross_site_downloads_and_large_anonymous_forms() {
+    void cross_site_csv_download_and_oversized_login_form_are_rejected() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             RequestOptions large = RequestOptions.create()
                     .setForm(FormData.create().set("name", "n".repeat(9_000)))
@@ -127,7 +127,7 @@ class DeskLoginIT {
                     planted("desk-session", "x", "/desk/reconciliation"),
                     planted("desk-session", "x", "/desk/logout")));
             assertThat(ann.open("/desk/reconciliation/statement.txt?id=1").text())
-                    .startsWith("Your browser sent two login sessions");
+                    .startsWith("Your browser sent two login cookies");
             ann.open("/desk/zone").press("Log out");
             cookies.addCookies(own);
             assertThat(ann.open("/desk/zone").text()).contains("Your session has expired.");

@@ -47,7 +47,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void session_tables_expose_no_cookies_or_attributes() {
+    void database_stores_no_session_cookie_or_session_attribute_in_plaintext() {
         assertThat(ids(session)).isEmpty();
         assertThat(ids(Base64.getUrlEncoder().encodeToString(session.getBytes(ISO_8859_1))))
                 .isEmpty();
@@ -57,7 +57,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void login_copied_to_another_session_is_invalid() {
+    void copying_another_users_session_data_in_database_ends_session() {
         String ann = ids(new Visitor(desk).logIn("ann").cookies.get(COOKIE)).getFirst();
         desk.store.rows.execute(
                 "UPDATE SPRING_SESSION_ATTRIBUTES mine, SPRING_SESSION me, SPRING_SESSION_ATTRIBUTES hers,"

@@ -103,7 +103,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void login_sends_scopes_parameters_and_pkce() {
+    void authorization_request_includes_configured_scopes_and_pkce_challenge() {
         Map<String, String> asked = begin();
 
         assertThat(asked)
@@ -130,7 +130,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void login_callback_works_once_in_originating_browser() {
+    void login_callback_cannot_be_reused_or_opened_in_another_browser() {
         Map<String, String> asked = begin();
         String back = "/desk/login/back?code=" + asked.get("nonce") + "&state=" + asked.get("state");
 
@@ -172,7 +172,7 @@ class SignOnAtTheDeskTest {
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":7}",
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":\"garbage\"}"
             })
-    void malformed_response_rejects_login(String tokens) {
+    void login_fails_if_identity_providers_token_response_is_malformed(String tokens) {
         issuer.answers.put("/token", new Answer(200, tokens));
 
         assertThat(logIn().status()).isEqualTo(401);
@@ -188,7 +188,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void missing_groups_claim_is_not_treated_as_empty_group_list() {
+    void login_error_distinguishes_missing_groups_claim_from_having_no_role() {
         issuer.idToken.put("groups", List.of());
         assertThat(logIn().body()).contains("none of your groups has a role");
 
@@ -230,7 +230,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void token_refresh_without_groups_ends_session_but_keeps_stored_roles() {
+    void session_ends_if_refreshed_token_has_no_groups_claim() {
         logIn();
         issuer.idToken.remove("groups");
 
@@ -268,7 +268,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void operator_removed_from_last_group_loses_access_to_all_callers() {
+    void operator_removed_from_only_shop_group_can_no_longer_view_refunds() {
         String refund = desk.page("refund", desk.failed());
         issuer.idToken.put("groups", List.of("support", "shop-team"));
         logIn();

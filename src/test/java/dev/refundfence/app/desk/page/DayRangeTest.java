@@ -26,7 +26,7 @@ class DayRangeTest {
     }
 
     @Test
-    void shared_url_keeps_its_time_zone() {
+    void date_filter_uses_and_keeps_time_zone_given_in_url() {
         DayRange days = days(Map.of("from", "2026-03-02", "to", "2026-03-01", "zone", "Asia/Taipei"));
         assertThat(days.start()).isEqualTo("2026-02-28T16:00:00Z");
         assertThat(days.addToFilters(new ListFilters(Map.of())).toUrl("/x"))

@@ -45,7 +45,7 @@ class DeskLookupIT {
     }
 
     @Test
-    void support_sees_earlier_refunds_before_refunding_unregistered_payment() {
+    void looking_up_unregistered_payment_at_stripe_shows_its_earlier_refunds() {
         String payment = "pi_neverregistered";
         String charge = FakeStripe.chargeOf(payment);
         scene.stripe.captureFirstPart(payment, 4_000, 10_000, "eur");
@@ -83,7 +83,7 @@ class DeskLookupIT {
     }
 
     @Test
-    void payment_lookup_registers_nothing_on_failure_and_shows_dispute_on_success() {
+    void payment_is_registered_only_when_lookup_at_provider_succeeds() {
         scene.stripe.capture("pi_lookuptaken", 5_000, "eur");
         scene.stripe.capture("pi_lookuplost", 5_000, "eur");
         scene.stripe.dispute("pi_lookuplost", "lost");
@@ -106,7 +106,7 @@ class DeskLookupIT {
     }
 
     @Test
-    void refund_imported_from_previous_system_is_not_counted_as_ours() {
+    void refund_imported_from_previous_system_is_shown_as_external() {
         register("lamp-4", """
                 {"provider":"adyen","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR","earlier_refunds":[
                  {"amount_minor":3000,"operation_key":"old-1","refunded_at":"2020-03-04T05:00:00Z"},

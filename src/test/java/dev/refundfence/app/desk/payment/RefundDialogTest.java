@@ -83,7 +83,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void dashboard_refund_already_shown_to_operator_causes_no_duplicate_warning() {
+    void no_duplicate_warning_if_operator_saw_earlier_refund_before_confirming() {
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
         long shops = desk.store.accepted(payment);
         Page dialog = dialog(payment, "5");
@@ -109,7 +109,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void dialog_warns_of_other_refunds_when_no_approver_will_check() {
+    void dialog_warns_if_payment_already_has_other_refunds() {
         assertThat(dialog(payment, "0.30").text()).doesNotContain("has other refunds");
         desk.store.accepted(payment);
 
@@ -117,7 +117,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void another_refund_in_review_forces_second_approval() {
+    void small_refund_needs_approval_if_payment_has_another_refund_in_review() {
         desk.store.inReview(payment);
 
         assertThat(paymentPage(payment).text()).contains("This refund will need a second approval");
@@ -125,7 +125,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void stale_tab_is_rejected_even_if_balance_matches_again() {
+    void dialog_creates_no_refund_if_payment_changed_since_it_opened() {
         Page first = dialog(payment, "0.20").send(PATH, "reason", "ticket 7");
         Page stale = dialog(payment, "0.20");
         first.send(CANCEL);
@@ -136,7 +136,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void refund_above_limit_needs_approval_despite_forged_form() {
+    void tampering_with_form_cannot_skip_approval_of_large_refund() {
         Page dialog = dialog(payment, "1.01");
 
         assertThat(dialog.text())
@@ -146,7 +146,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void refund_still_needs_approval_if_preview_said_it_would() {
+    void small_refund_waits_for_approval_if_dialog_announced_approval() {
         assertThat(confirm(dialog(payment, "1.00"), "alone", "false")).contains(WAITS);
     }
 
@@ -164,7 +164,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void manual_payout_still_needs_approval_if_form_said_it_would() {
+    void small_manual_payout_waits_for_approval_if_form_announced_approval() {
         Page saved = paymentPage(payment)
                 .decide("/desk/payment/decide", "record_transfer", "amount", "1", "record_transfer-needs-approval", "");
 
@@ -176,13 +176,13 @@ class RefundDialogTest {
     }
 
     @Test
-    void desk_warns_before_dismissing_refund_that_provider_confirmed() {
+    void desk_warns_before_operator_disregards_external_refund_confirmed_by_provider() {
         new ReviewFixture(desk.store).outside(payment, 50, true);
 
         assertThat(paymentPage(payment)
                         .select(".choice:has(#dismiss_outflow) .alarm")
                         .text())
-                .contains("conflicts with what the provider reported", "€0.50");
+                .contains("report contradicts this decision", "€0.50");
     }
 
     @ParameterizedTest

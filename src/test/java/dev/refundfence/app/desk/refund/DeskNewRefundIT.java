@@ -135,7 +135,7 @@ class DeskNewRefundIT {
 
         IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
         assertThat(bob.open(approval).text()).contains("has other refunds", "by-the-shop");
-        assertThat(bob.open(waiting).text()).contains("€40.00 €40.10 in other refunds");
+        assertThat(bob.open(waiting).text()).contains("€40.00 Payment’s other refunds: €40.10");
         assertThat(bob.page.locator("[name=listed][value^='gallery/']").count())
                 .as("in “Approve all”")
                 .isZero();

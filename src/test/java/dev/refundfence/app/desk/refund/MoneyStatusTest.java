@@ -39,7 +39,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void review_page_warns_against_closing_refund_with_unknown_outcome() {
+    void operator_is_warned_not_to_mark_possibly_paid_refund_as_failed() {
         String warning = "Do not mark this refund as failed";
 
         assertThat(inReview(ReviewReason.CHECK_PAYMENT).summary().nextStep()).doesNotContain(warning);
@@ -51,7 +51,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void customer_message_uses_amount_provider_paid() {
+    void status_text_shows_amount_provider_paid_instead_of_amount_requested() {
         RefundSummary summary = inReview(ReviewReason.AMOUNT_MISMATCH)
                 .answered("mismatch", 1501)
                 .summary();
@@ -80,14 +80,14 @@ class MoneyStatusTest {
     }
 
     @Test
-    void small_chargeback_does_not_change_refund_status() {
+    void only_large_chargeback_marks_waiting_refund_as_possibly_paid() {
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 200).status()).isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status())
                 .isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
     }
 
     @Test
-    void unapproved_decision_is_not_shown_as_manual_payout() {
+    void refund_in_review_for_unapproved_decision_is_shown_as_unpaid() {
         assertThat(inReview(ReviewReason.DECISION_UNAPPROVED).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
     }
 
@@ -100,7 +100,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void batch_cancel_stops_open_refund_but_pause_does_not() {
+    void unsent_refund_shows_cancelling_if_batch_is_cancelled_but_not_paused() {
         assertThat(ready().with(it -> it.batchState = BatchState.PAUSED).status())
                 .isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().with(it -> it.batchState = BatchState.CANCELLED).status())
@@ -147,7 +147,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void review_form_is_prefilled_only_when_provider_confirmed_one_refund() {
+    void review_form_prefills_refund_id_and_amount_only_if_provider_confirmed_them() {
         SampleRefund proven = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1510);
         assertThat(DecisionForm.prefilledFor(proven.view()))
                 .extracting(DecisionForm::providerRefundId, DecisionForm::amount)
@@ -163,7 +163,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void operator_is_asked_about_duplicate_only_after_dashboard_refund_is_confirmed() {
+    void possible_duplicate_advice_depends_on_whether_provider_confirmed_other_refund() {
         SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
@@ -176,7 +176,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void desk_promises_no_retry_for_finished_refund_of_disputed_payment() {
+    void failed_refund_of_disputed_payment_is_described_as_never_being_sent() {
         SampleRefund rejected = failed("exceeds_refundable").with(it -> it.isDisputed = true);
 
         assertThat(rejected.summary().when()).contains("will not be sent").doesNotContain("resume");

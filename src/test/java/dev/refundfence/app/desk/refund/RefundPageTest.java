@@ -67,7 +67,7 @@ class RefundPageTest {
 
     @ParameterizedTest
     @EnumSource
-    void every_page_has_customer_message_and_no_raw_codes(Language language) throws IOException {
+    void refund_page_explains_every_status_without_showing_internal_codes(Language language) throws IOException {
         LocaleContextHolder.setLocale(language.locale());
         StringBuilder texts = new StringBuilder();
         REFUNDS.forEach((name, refund) -> {
@@ -90,7 +90,7 @@ class RefundPageTest {
 
     /** A reason that says so would contradict the status whenever an earlier send has got no response. */
     @Test
-    void review_reasons_never_state_whether_refund_was_paid() {
+    void text_explaining_why_review_is_needed_never_says_whether_customer_was_paid() {
         REFUNDS.values().stream()
                 .map(refund -> refund.view().cause())
                 .filter(cause -> cause != null)
@@ -110,7 +110,7 @@ class RefundPageTest {
     }
 
     @Test
-    void review_page_never_advises_repeating_provider_lookup() {
+    void suggested_next_step_is_never_to_ask_provider_again() {
         for (ReviewReason reason : ReviewReason.values()) {
             assertThat(typical(reason).summary().nextStep())
                     .doesNotContainPattern("(?i)(ask|check with) (the provider )?again");

@@ -139,7 +139,7 @@ class DeskFindIT {
     }
 
     @Test
-    void order_is_found_by_amount_paid() {
+    void searching_for_amount_finds_payments_of_that_amount() {
         shop.capture("order-7740", 8_490, "EUR");
         shop.capture("order-7741", 8_490, "USD");
         shop.capture("order-7742", 8_490, "EUR");
@@ -273,11 +273,11 @@ class DeskFindIT {
         viewer.open("/desk").follow("Audit log").assertAccessible();
         assertThat(viewer.text()).contains("viewer Logged in");
         viewer.type("Refund ID", "return-7733")
-                .select("Action", "Resent an event to a shop")
+                .select("Action", "Resent a status update to a shop")
                 .press("Filter");
 
         assertThat(viewer.text())
-                .contains(operator.name() + " Resent an event to a shop return-7733 JP¥12,800 @" + SCRIPT);
+                .contains(operator.name() + " Resent a status update to a shop return-7733 JP¥12,800 @" + SCRIPT);
         assertThat(viewer.download("Export CSV"))
                 .hasSize(2)
                 .last()

@@ -41,7 +41,7 @@ class FindPagesTest {
     }
 
     @Test
-    void search_opens_single_match_and_offers_provider_lookup_for_unknown_id() {
+    void search_with_single_match_opens_its_page_directly() {
         assertThat(search(" " + payment + "\u00a0").select("h1").text()).isEqualTo("Payment " + payment);
 
         var review = new ReviewFixture(store);
@@ -57,7 +57,7 @@ class FindPagesTest {
     }
 
     @Test
-    void searching_order_number_opens_order_unless_number_also_matches_amount() {
+    void number_matching_both_order_id_and_amount_lists_both_results() {
         var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-912800");
         store.paymentIntake.register(new Payment(StoreFixture.SHOP, "912800", at, new Money(500, "EUR")));
         assertThat(search("912800").select("h1").text()).isEqualTo("Payment 912800");
@@ -69,7 +69,7 @@ class FindPagesTest {
     }
 
     @Test
-    void searching_for_common_amount_lists_newest_payments() {
+    void search_by_amount_lists_only_newest_twenty_payments() {
         List<String> ids =
                 Stream.generate(() -> store.payment(73_190, "EUR")).limit(21).toList();
 
@@ -81,7 +81,7 @@ class FindPagesTest {
     }
 
     @Test
-    void search_results_offer_to_refund_orders_without_refunds() {
+    void search_result_for_unrefunded_order_has_refund_button() {
         var other = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "kiosk-" + payment);
         store.paymentIntake.register(new Payment(new Caller("kiosk"), payment, other, new Money(500, "EUR")));
 
@@ -122,7 +122,7 @@ class FindPagesTest {
     }
 
     @Test
-    void search_finds_payment_moved_to_another_shop() {
+    void payment_reassigned_to_another_shop_is_found_under_new_shop() {
         String page = "/desk/payment?caller=shop&id=" + payment;
         assertThat(desk.as("ann")
                         .open(page)
@@ -132,7 +132,7 @@ class FindPagesTest {
         desk.as("ann").open(page).decide("/desk/payment/decide", "move_payment", "move_payment", "kiosk");
 
         Page proposal = desk.as("bob").open(page);
-        assertThat(proposal.text()).contains("Move the payment of €100.00", "Move to kiosk");
+        assertThat(proposal.text()).contains("Move this payment of €100.00", "Move to shop kiosk");
         assertThat(proposal.send("/desk/approve").text())
                 .contains("View the payment in kiosk")
                 .doesNotContain("Refund this payment");

@@ -77,11 +77,11 @@ class ChatNotifierTest {
 
         assertThat(notices)
                 .containsExactly(
-                        "{\"text\":\"Refund Fence: 1,000 new in the inbox, 1,000 in total. https://refunds.example/desk\"}");
+                        "{\"text\":\"Refund Fence: 1,000 new items need attention in the inbox (1,000 in total). https://refunds.example/desk\"}");
     }
 
     @Test
-    void constantly_growing_inbox_still_triggers_notification() {
+    void notification_is_not_delayed_forever_while_inbox_keeps_growing() {
         for (int round = 0; round < ChatNotifier.MAX_ROUNDS_OF_GROWTH; round++) {
             add(1);
             notifier.runRound();
@@ -126,7 +126,7 @@ class ChatNotifierTest {
     }
 
     @Test
-    void notifies_of_new_entries_but_not_resolved_ones() {
+    void notifies_when_inbox_grows_but_not_when_it_shrinks() {
         inbox.put("file", 3L);
         add(1);
         quietTimePassesAndTwoRoundsRun();
@@ -138,6 +138,6 @@ class ChatNotifierTest {
         inbox.put("file", 2L);
         quietTimePassesAndTwoRoundsRun();
 
-        assertThat(notices).hasSize(2).last().asString().contains("1 new in the inbox, 1 in total");
+        assertThat(notices).hasSize(2).last().asString().contains("1 new item needs attention in the inbox (1 in total)");
     }
 }

@@ -37,7 +37,7 @@ class DecisionPagesTest {
     private final DeskClient bob = desk.as("bob");
 
     @Test
-    void desk_offers_no_manual_payout_for_returned_refund_during_dispute() {
+    void manual_payout_is_not_offered_for_bounced_refund_during_dispute() {
         long refund = store.returned(store.closedAsSucceeded().jobId());
         store.rows.backdateSends(refund, "2 HOUR");
         assertThat(ann.open(desk.page("refund", refund)).text()).contains("you do not have the money", TRANSFER);
@@ -56,7 +56,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void warns_when_provider_reports_payment_already_refunded() {
+    void failed_refund_page_warns_if_provider_reports_payment_already_refunded() {
         long refund = desk.failed();
         assertThat(ann.open(desk.page("refund", refund)).text()).contains("failed because", TRANSFER);
 
@@ -66,19 +66,19 @@ class DecisionPagesTest {
                         new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("Possibly refunded already", "Unconfirmed, but counted")
+                .contains("Possibly refunded already", "Unconfirmed, subtracted from balance")
                 .doesNotContain("failed because", TRANSFER, "Create a new refund");
         assertThat(ann.open(desk.paymentPage(refund)).text())
-                .contains("Unexplained refunds €100.00 Refundable balance €0.00");
+                .contains("Refunded at the provider, details unknown €100.00 Refundable balance €0.00");
     }
 
     @Test
-    void two_operators_mark_refund_as_already_paid() {
+    void two_operators_can_close_failed_refund_as_covered_by_chargeback() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
         Page form = ann.open(desk.page("refund", refund));
         assertThat(form.offered()).containsExactly("already_paid", "both_owed");
-        assertThat(form.text()).doesNotContain("less than this refund");
+        assertThat(form.text()).doesNotContain("payouts do not cover");
 
         form.decide(DECIDE, "already_paid");
 
@@ -104,15 +104,15 @@ class DecisionPagesTest {
         stopByDashboardRefunds(refund, 1_010);
         String page = desk.page("refund", refund);
         assertThat(ann.open(page).text())
-                .contains("refunds, chargebacks and payouts total €4.90 less than this refund");
+                .contains("refunds, chargebacks and payouts do not cover €4.90 of this refund");
         ann.open(page).decide(DECIDE, "already_paid");
         assertThat(bob.open(page).text())
-                .contains("refunds, chargebacks and payouts total €4.90 less than this refund");
+                .contains("refunds, chargebacks and payouts do not cover €4.90 of this refund");
 
         Page ended = bob.open(page).send(APPROVE);
 
         assertThat(ended.text())
-                .contains("Partly refunded another way", "€4.90 has not been refunded", "Mark as handled");
+                .contains("Partly refunded another way", "€4.90 of the requested amount has not been refunded", "Mark as handled");
         Page form = ann.open(ended.select("a:contains(Refund the difference)").attr("href"));
         assertThat(form.select("#refund-amount").val()).isEqualTo("4.90");
         ann.open("/desk/payment/refund?caller=shop&amount=4.90&id=" + desk.payment(refund) + "&key="
@@ -131,7 +131,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void reviewer_cancels_a_shops_held_refund() {
+    void operator_can_cancel_refund_waiting_for_dispute_to_end() {
         long refund = store.accepted();
         desk.dispute(refund, Dispute.Status.OPEN);
         String page = desk.page("refund", refund);
@@ -162,7 +162,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void outdated_proposal_can_only_be_rejected() {
+    void proposed_manual_payout_cannot_be_approved_once_payment_is_disputed() {
         long refund = desk.failed();
         ann.open(desk.page("refund", refund)).decide(DECIDE, "paid_another_way");
         assertThat(bob.open(desk.page("refund", refund)).text())
@@ -175,7 +175,7 @@ class DecisionPagesTest {
                 .contains("This decision cannot be approved", "is disputed")
                 .doesNotContain("Approve:");
         assertThat(page.send("/desk/reject", "rejection", "disputed").text())
-                .contains("Decision rejected", "which was rejected", "Resolve this on the payment page")
+                .contains("Decision rejected", "which was rejected", "Resolve this issue on the payment page")
                 .doesNotContain("ann proposes");
     }
 
@@ -196,7 +196,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void refund_paid_after_failing_is_recorded_as_paid() {
+    void operators_can_mark_failed_refund_as_paid_after_provider_pays_it() {
         long refund = desk.failed();
         desk.paid(refund, "late-" + refund);
         assertThat(ann.open(desk.page("refund", refund)).text())
@@ -252,7 +252,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void approver_is_warned_of_possibly_duplicate_dispute_loss() {
+    void approver_is_warned_when_only_shop_reported_the_chargeback() {
         long refund = desk.failed();
         desk.store.disputes.reportLoss(StoreFixture.SHOP, desk.payment(refund), "cb", 1_500L, false);
         desk.dispute(refund, Dispute.Status.LOST);
@@ -260,11 +260,11 @@ class DecisionPagesTest {
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", option(ann.open(page), "caller:cb"));
 
-        assertThat(bob.open(page).text()).contains("Only the shop reported this chargeback");
+        assertThat(bob.open(page).text()).contains("This chargeback was reported by the shop, but not");
     }
 
     @Test
-    void two_operators_dismiss_and_restore_external_refund() {
+    void operators_can_exclude_chargeback_from_balance_and_include_it_again() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
         String page = desk.paymentPage(refund);
@@ -272,14 +272,14 @@ class DecisionPagesTest {
 
         ann.open(page).decide(CORRECT, "dismiss_outflow", "dismiss_outflow", dispute);
         assertThat(bob.open(page).text()).contains("conflicts with the provider’s latest report");
-        assertThat(bob.open(page).send(APPROVE).text()).contains("Not counted", "Refundable balance €100.00");
+        assertThat(bob.open(page).send(APPROVE).text()).contains("Not subtracted from balance", "Refundable balance €100.00");
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", dispute);
         assertThat(bob.open(page).send(APPROVE).text()).contains("Chargebacks €15.00 Refundable balance €85.00");
     }
 
     @Test
-    void bulk_form_offers_limited_decisions_and_needs_second_approval() {
+    void marking_refunds_as_failed_in_bulk_needs_second_operators_approval() {
         long refund = store.inReview().jobId();
         String key = desk.key(refund).operationKey().value();
         Page list = ann.open("/desk/many?cause=outcome_unknown");
@@ -290,17 +290,17 @@ class DecisionPagesTest {
         String row = list.valueStartingWith("shop/" + key + "/");
         assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
                         .text())
-                .contains("1 of 1 saved", "Decision awaiting approval.");
+                .contains("1 of 1 decisions saved", "Decision awaiting approval.");
 
         Page proposals = bob.open("/desk/many?cause=proposed");
         String proposal = proposals.valueStartingWith(store.reviewState(refund).proposal() + "/");
         assertThat(ticked(proposals)).as("the provider may have paid it").doesNotContain(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
-                .contains(key + " Applied. Failed");
+                .contains(key + " Decision applied. Failed");
     }
 
     @Test
-    void operator_can_confirm_in_bulk_that_suspected_duplicates_are_owed() {
+    void operators_can_mark_suspected_duplicates_as_not_duplicates_in_bulk() {
         long refund = stopByDashboardRefunds(store.accepted(), 700, 800);
         assertThat(ann.open(desk.page("refund", refund)).offered()).startsWith("already_paid", "both_owed");
         Page list = ann.open("/desk/many?cause=possible_duplicate");
@@ -324,7 +324,7 @@ class DecisionPagesTest {
         assertThat(proposals.text()).contains(externalMoney);
         assertThat(ticked(proposals)).doesNotContain(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
-                .contains("Applied. Scheduled or pending");
+                .contains("Decision applied. Scheduled or pending");
     }
 
     @Test
@@ -351,7 +351,7 @@ class DecisionPagesTest {
                 Stream.of(more, less, changesEarly, changesLate, unproven).map(refund -> row(list, refund)));
         assertThat(list.decide("/desk/many/decide", "confirm_succeeded", rows).text())
                 .contains(
-                        "3 of 5 saved",
+                        "3 of 5 decisions saved",
                         key(changesEarly) + " Not saved The refund or payment changed",
                         key(unproven) + " Not saved This item cannot be decided in bulk");
         assertThat(ann.open("/desk/many?cause=amount_mismatch").text()).contains("the payment has other refunds");
@@ -366,19 +366,19 @@ class DecisionPagesTest {
         assertThat(proposals
                         .send("/desk/many/approve", selected(approvals.stream()))
                         .text())
-                .contains("2 of 3 saved", key(changesLate) + " Not saved The refund or payment changed", "€15.01");
+                .contains("2 of 3 decisions saved", key(changesLate) + " Not saved The refund or payment changed", "€15.01");
         assertThat(Stream.of(more, less).map(store.rows::job))
                 .extracting(job -> job.getState().word() + " " + job.getProviderRefundId() + " " + job.getMovedMinor())
                 .containsExactly("succeeded pr-" + more + " 1501", "succeeded pr-" + less + " 1400");
     }
 
     @Test
-    void refunds_exceeding_balance_can_be_closed_in_bulk() {
+    void refunds_above_refundable_balance_can_be_marked_already_paid_in_bulk() {
         long refund = store.accepted(store.payment(1_500, "EUR"));
         stopByDashboardRefunds(refund, 500);
         Page list = ann.open("/desk/many?cause=exceeds_refundable&all=true");
         String[] money = {
-            "already received €5.00 back from this payment", "“Already refunded another way”, €10.00 is not refunded"
+            "already received €5.00 back from this payment", "do not cover €10.00 of this refund"
         };
         assertThat(list.text()).contains(money);
         assertThat(list.offered()).startsWith("already_paid", "confirm_nothing_moved");
@@ -391,8 +391,8 @@ class DecisionPagesTest {
         assertThat(proposals.text()).contains(money);
         assertThat(ticked(proposals)).contains(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
-                .contains("1 of 1 saved");
-        assertThat(ann.open(desk.page("refund", refund)).text()).contains("€10.00 has not been refunded");
+                .contains("1 of 1 decisions saved");
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("€10.00 of the requested amount has not been refunded");
     }
 
     private String key(long refund) {

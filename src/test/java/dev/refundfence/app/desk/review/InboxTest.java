@@ -69,7 +69,7 @@ class InboxTest {
     }
 
     @Test
-    void lists_and_counts_waiting_refunds_decisions_and_batches() {
+    void inbox_lists_and_counts_everything_awaiting_approval() {
         int before = countInMenu(bob.open("/desk"));
         String asked = askedByAnn(store.payment());
         long proposed = proposedByAnn();
@@ -100,7 +100,7 @@ class InboxTest {
     }
 
     @Test
-    void settlement_file_is_listed_until_differences_are_explained() throws IOException {
+    void settlement_file_stays_in_inbox_until_operator_explains_its_discrepancies() throws IOException {
         long file = settlementFile("re_unknown");
         String entry = "a[href$=statement?id=" + file + "]";
         assertThat(bob.open("/desk").select(entry).text()).contains("re_unknown.csv has 1 unresolved difference");
@@ -118,7 +118,7 @@ class InboxTest {
     }
 
     @Test
-    void outdated_recount_does_not_put_resolved_settlement_file_in_inbox() throws IOException {
+    void settlement_file_resolved_during_background_recount_stays_out_of_inbox() throws IOException {
         long file = settlementFile("re_overtaken");
         Settlements settlements = desk.context.getBean(Settlements.class);
         var differences = new OpenDifferences(store.transactions);
@@ -198,7 +198,7 @@ class InboxTest {
     }
 
     @Test
-    void query_count_does_not_grow_with_rows() throws IOException {
+    void sql_query_count_does_not_grow_with_length_of_list() throws IOException {
         String payment = store.payment();
         long batch = batch("state = 'running', needs_approval = FALSE");
         List<String> lists = List.of(

@@ -42,7 +42,7 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void dismissed_refund_request_is_never_paid() {
+    void rejected_request_dismissed_by_operator_is_not_paid_when_retried() {
         var request = new NewRefund("rma-8841", "pay-rma-8841", new Money(3_000, "EUR"));
         assertThat(scene.shop.refunds().request(request)).isInstanceOf(Acceptance.Deferred.class);
 
@@ -69,7 +69,7 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void corrected_refund_request_is_paid_and_cannot_be_dismissed() {
+    void operator_cannot_dismiss_rejected_request_that_shop_has_since_corrected() {
         var http = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
         scene.capture("rma-8842", CAPTURED);
         assertThat(http.post("/v1/refunds", "rma-8842", IntakeClient.refundBody("pay-rma-8842", 3_000, "USD"))

@@ -69,7 +69,7 @@ class ApprovalsApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vera", "removed"})
-    void request_cannot_be_approved_after_its_author_loses_reviewer_role(String author) {
+    void refund_cannot_be_approved_after_requesting_operator_loses_role(String author) {
         var asked = new RefundRequestService.OperatorRefund(
                 "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);
@@ -114,7 +114,7 @@ class ApprovalsApiTest {
     }
 
     @Test
-    void requested_refunds_can_be_listed_approved_and_rejected() {
+    void operator_can_list_approve_and_reject_refunds_awaiting_approval() {
         OperatorHttpClient bob = fixture.as("Bob");
         for (String key : new String[] {name, name + "-b"}) {
             assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"")

@@ -38,7 +38,7 @@ class BulkTest {
     }
 
     @Test
-    void bulk_approval_needs_two_operators_and_rechecks_each_refund() {
+    void bulk_approval_skips_refunds_that_changed_since_decision_was_proposed() {
         List<String> keys = List.of(1, 1, 2, 1).stream()
                 .map(minor -> fixture.lookedUp(minor, "TWD"))
                 .toList();
@@ -57,7 +57,7 @@ class BulkTest {
     }
 
     @Test
-    void bulk_decision_requires_current_refund_version() {
+    void bulk_decision_is_rejected_if_refund_changed_since_it_was_viewed() {
         String key = fixture.lookedUp(1, "EUR");
 
         assertThat(result(() -> propose(key, "0".repeat(32), "confirm_nothing_moved")))
@@ -67,7 +67,7 @@ class BulkTest {
     }
 
     @Test
-    void manual_payout_cannot_be_resolved_in_bulk() {
+    void manual_payout_cannot_be_proposed_or_approved_in_bulk() {
         String key = fixture.lookedUp(100, "EUR");
 
         assertThat(result(() -> propose(key, "paid_another_way"))).isEqualTo("bulk_not_supported");

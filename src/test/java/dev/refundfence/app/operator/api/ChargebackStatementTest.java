@@ -70,7 +70,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_is_deducted_even_if_first_was_never_uploaded() throws SQLException {
+    void chargeback_after_won_dispute_is_deducted_even_if_earlier_one_was_never_uploaded() throws SQLException {
         register(false);
         upload(row("txn_back", "dispute_reversal", "du_", "47.00"));
         report(Dispute.Status.WON, WHOLE);
@@ -80,7 +80,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissing_first_chargeback_leaves_second_unreconciled() throws SQLException {
+    void second_chargeback_stays_unreconciled_after_operator_dismisses_first() throws SQLException {
         register(false);
         upload(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "47.00"));
         long file = upload(chargeback(2));
@@ -120,7 +120,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissing_chargeback_on_wrong_payment_does_not_hide_real_one() throws SQLException {
+    void dismissed_chargeback_counts_again_when_reported_for_correct_payment() throws SQLException {
         register(false);
         uploadForWrongPayment();
         dismiss();
@@ -132,7 +132,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissing_chargeback_with_wrong_amount_does_not_hide_real_one() throws SQLException {
+    void dismissed_chargeback_counts_again_when_reported_with_correct_amount() throws SQLException {
         register(false);
         upload(chargeback(1).replace("47.00", "0.01"));
         dismiss();
@@ -146,7 +146,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_for_another_payment_does_not_reassign_chargeback() {
+    void chargeback_keeps_its_payment_when_reversal_names_different_payment() {
         upload(chargeback(1));
 
         upload(row("txn_back", "dispute_reversal", "du_", "47.00")
@@ -163,7 +163,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissing_chargeback_from_wrong_file_does_not_hide_later_one() throws SQLException {
+    void chargeback_dismissed_in_one_file_is_flagged_again_in_later_file() throws SQLException {
         long wrong = uploadForWrongPayment();
         String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"wrong file\"}"
                 .formatted(name, ours(wrong).getFirst().path("digest").asString());
@@ -195,7 +195,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_of_unregistered_payment_is_flagged_only_without_payment_id() {
+    void unknown_chargeback_is_flagged_only_if_file_names_no_payment() {
         assertThat(differences(upload(chargeback(1)))).isEmpty();
 
         String unnamed =
@@ -212,7 +212,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void unmatched_chargeback_stays_unreconciled_after_partial_reversal() {
+    void chargeback_of_unknown_payment_stays_unreconciled_if_only_partly_reversed() {
         String unnamed = HEADER.replace("payment_intent_id", "other")
                 + chargeback(1)
                 + row("txn_back", "dispute_reversal", "du_", "20.00");
@@ -230,7 +230,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void partly_reversed_chargeback_reconciles_with_partly_lost_dispute() throws SQLException {
+    void chargeback_minus_partial_reversal_matches_amount_lost_in_dispute() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(WHOLE.minor() - 2_000, WHOLE.currency()));
 
@@ -239,7 +239,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void lost_dispute_reconciles_when_partial_reversal_is_charged_back_again() throws SQLException {
+    void chargeback_partly_reversed_then_charged_again_matches_fully_lost_dispute() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
@@ -251,7 +251,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void partly_reversed_second_chargeback_stays_unreconciled() throws SQLException {
+    void won_dispute_does_not_match_chargeback_that_was_only_partly_reversed() throws SQLException {
         register(false);
         report(Dispute.Status.WON, WHOLE);
         String lines = chargeback(1)
@@ -265,7 +265,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void two_chargebacks_do_not_match_one_lost_dispute() throws SQLException {
+    void two_chargebacks_for_one_lost_dispute_are_reported_as_amount_mismatch() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
@@ -273,7 +273,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_does_not_cancel_later_unmatched_chargeback() {
+    void chargeback_is_not_offset_by_reversal_dated_before_it() {
         String unnamed = HEADER.replace("payment_intent_id\n", "other,created_utc\n")
                 + row("txn_back", "dispute_reversal", "du_", "47.00").replace("\n", ",2026-01-01 00:00:00\n")
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n");
@@ -299,7 +299,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void returned_refund_known_only_from_settlement_file_stays_unreconciled() throws SQLException {
+    void bounced_refund_missing_from_our_records_is_reported_as_discrepancy() throws SQLException {
         register(false);
 
         assertThat(differences(upload(row("txn_back", "refund_failure", "re_", "47.00"))))

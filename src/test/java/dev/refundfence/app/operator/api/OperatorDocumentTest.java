@@ -38,7 +38,7 @@ class OperatorDocumentTest {
     }
 
     @Test
-    void test_fixture_includes_every_controller() {
+    void test_application_loads_every_operator_api_controller() {
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(RestController.class));
 
@@ -58,7 +58,7 @@ class OperatorDocumentTest {
     }
 
     @Test
-    void every_request_has_a_description() {
+    void every_endpoint_in_openapi_document_has_description() {
         assertThat(served.body().required("paths").findParents("operationId"))
                 .isNotEmpty()
                 .allSatisfy(request ->

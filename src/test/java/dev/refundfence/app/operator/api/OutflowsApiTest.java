@@ -18,7 +18,7 @@ class OutflowsApiTest {
     private final String payment = "/operator/v1/payments/desk-shop/pay-" + key;
 
     @Test
-    void refund_details_include_money_returned_outside_this_service() {
+    void refund_details_list_refunds_made_outside_this_service() {
         fixture.providerPaid(key, "outside-" + key, 900, false);
 
         JsonNode shown = fixture.as("vera").refund(key).body();
@@ -39,7 +39,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void marking_refund_already_paid_requires_its_current_version() {
+    void marking_refund_already_paid_is_rejected_if_it_changed_since_viewed() {
         OperatorHttpClient ann = fixture.as("ann");
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
@@ -59,7 +59,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void rejected_manual_payout_reduces_balance_until_two_operators_dismiss_it() {
+    void manual_payout_stays_deducted_after_rejection_until_two_operators_remove_it() {
         long proposal = resolvePayment("record_transfer", "\"moved_minor\":300").id();
 
         assertThat(fixture.as("bob")
@@ -85,7 +85,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void two_operators_can_accept_that_failed_refund_was_paid_anyway() {
+    void two_operators_can_close_alert_about_failed_refund_that_was_paid() {
         fixture.as("bob")
                 .approve(fixture.as("ann").resolve(key, "confirm_nothing_moved").id(), "release 9.00 TWD");
         fixture.providerPaid(key, "late-" + key, 900, true);
@@ -128,7 +128,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void rejects_unknown_payment_and_wrong_resolution_type() {
+    void rejects_decision_for_unknown_payment_or_sent_to_wrong_endpoint() {
         OperatorHttpClient ann = fixture.as("ann");
 
         assertThat(ann.get(payment + "x").brief()).isEqualTo("404 not_found");

@@ -62,7 +62,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void pause_details_are_shown_until_approver_resumes() {
+    void paused_provider_shows_who_paused_it_and_why_until_resumed() {
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"the ledger moves house\"}");
         assertThat(paused.status()).isEqualTo(200);
         assertThat(fixture.as("vera").get(LEDGER).body()).isEqualTo(paused.body());
@@ -79,7 +79,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void response_shows_throttled_request_rate_and_configured_limit() {
+    void throttled_provider_shows_both_lowered_and_configured_rate_limit() {
         assertThat(put("ann", "{\"requests_per_second\":25,\"reason\":\"their limit\"}")
                         .body()
                         .toString())

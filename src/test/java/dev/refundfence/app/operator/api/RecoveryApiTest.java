@@ -93,7 +93,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void status_command_omits_nothing_lost_option_when_data_was_lost() throws IOException {
+    void status_command_suggests_only_data_lost_flag_when_commits_are_missing() throws IOException {
         assertThat(fixture.command(home, "vera", "recovery", "status")).contains("Recovery mode is off");
 
         setCause("server_changed");
@@ -118,7 +118,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void data_loss_pauses_providers_and_prints_the_checklist() throws IOException {
+    void ending_recovery_with_data_loss_pauses_providers_and_prints_checklist() throws IOException {
         assertThat(fixture.command(home, "ann", "recovery", "start", "--reason", "restored"))
                 .endsWith("exit 0");
         assertThat(fixture.command(home, "ann", "resume", "ledger", "--reason", "r"))

@@ -47,7 +47,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void refunded_another_way_requires_second_approval() {
+    void marking_refund_as_paid_manually_requires_second_operator() {
         String key = fixture.lookedUp(500, "TWD");
 
         Response proposed = fixture.as("ann").resolve(key, "paid_another_way");
@@ -101,7 +101,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void review_shows_details_needed_to_resolve_it() {
+    void refund_in_review_is_listed_with_its_amount_attempts_and_history() {
         String key = fixture.lookedUp(900, "TWD");
 
         Response shown = fixture.as("vera").get("/operator/v1/refunds/desk-shop/" + key);
@@ -217,7 +217,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void limits_size_of_reference_and_body() {
+    void rejects_overlong_evidence_text_and_oversized_request_body() {
         String key = fixture.lookedUp(900, "TWD");
         String path = "/operator/v1/reviews/desk-shop/" + key + "/resolutions";
         String body = "{\"resolution\":\"look_up_again\",\"version\":\""
@@ -234,7 +234,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void one_operator_can_resolve_small_refund_that_provider_confirmed() {
+    void marking_small_refund_paid_needs_no_approval_if_provider_confirmed_it() {
         String key = fixture.lookedUp(10, "TWD");
         fixture.paidInReview(key, 10);
 
@@ -245,7 +245,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void one_operator_can_fail_small_unpaid_refund_or_request_lookup() {
+    void marking_small_refund_failed_or_rechecking_provider_needs_no_approval() {
         String small = fixture.lookedUp(10, "TWD");
         String large = fixture.lookedUp(1_000_000, "TWD");
 
@@ -258,7 +258,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void second_approval_is_needed_above_limit_or_when_none_is_configured() {
+    void decision_needs_approval_if_amount_exceeds_limit_or_currency_has_no_limit() {
         String large = fixture.lookedUp(11, "TWD");
         String other = fixture.lookedUp(1, "EUR");
         fixture.paidInReview(large, 11);
@@ -270,7 +270,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void resend_above_limit_requires_different_operator() {
+    void operator_cannot_approve_own_resend_of_large_refund() {
         String key = fixture.lookedUp(11, "TWD");
         Response proposed = fixture.as("ann").resolve(key, "send_again");
 
@@ -292,7 +292,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void repeated_request_creates_one_resolution() {
+    void submitting_same_decision_twice_stores_it_once() {
         String alone = fixture.lookedUp(5, "TWD");
         String both = fixture.lookedUp(5000, "TWD");
 
@@ -308,7 +308,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void only_one_of_two_concurrent_resolutions_succeeds() {
+    void only_one_of_two_concurrent_decisions_on_refund_succeeds() {
         String key = fixture.lookedUp(5, "TWD");
         String seen = fixture.as("ann").version(key);
 
@@ -341,7 +341,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void rejects_marking_unpaid_too_early_and_resending_after_key_expiry() {
+    void rejects_failing_just_sent_refund_or_resending_with_expired_idempotency_key() {
         String early = fixture.lookedUp(5, "TWD");
         fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
         String old = fixture.lookedUp(5, "TWD");
@@ -367,7 +367,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void approval_must_match_latest_proposal_as_shown_to_approver() {
+    void approval_is_rejected_if_proposal_changed_after_approver_viewed_it() {
         String key = fixture.lookedUp(5000, "TWD");
         OperatorHttpClient bob = fixture.as("bob");
         long seen = confirm("ann", key).id();
@@ -399,7 +399,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void currency_mismatch_always_requires_second_approval() {
+    void marking_refund_paid_in_another_currency_requires_second_operator() {
         String key = fixture.lookedUp(1, "TWD");
         assertThat(fixture.as("ann")
                         .resolve(

@@ -66,7 +66,7 @@ class SettlementTest {
     }
 
     @Test
-    void missing_database_privilege_is_logged_as_permanent_error() throws Exception {
+    void upload_without_database_privilege_says_administrator_must_fix_it() throws Exception {
         Path file = file(HEADER + line("rejected-key", 900, "succeeded"));
         SchemaAccess access = fixture.access;
         JdbcClient owner = JdbcClient.create(
@@ -151,7 +151,7 @@ class SettlementTest {
     }
 
     @Test
-    void upload_rejects_unknown_provider_viewer_and_form_post() {
+    void upload_is_rejected_for_unknown_provider_wrong_role_or_content_type() {
         String file = HEADER + line("k", 900, "failed");
 
         assertThat(fixture.as("ann")
@@ -167,7 +167,7 @@ class SettlementTest {
     }
 
     @Test
-    void command_reads_spreadsheet_export_in_any_locale() throws IOException {
+    void command_reads_excel_csv_regardless_of_system_locale() throws IOException {
         Path file =
                 file("\uFEFFPROVIDER_REFUND_ID,Amount_Minor,currency,status\r\nre_excel,5,EUR,succeeded\r\n,,,\r\n");
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
@@ -208,7 +208,7 @@ class SettlementTest {
     }
 
     @Test
-    void upload_with_wrong_option_or_refund_count_stores_nothing() throws IOException {
+    void upload_stores_nothing_if_option_is_invalid_or_expected_count_differs() throws IOException {
         Path file = file(HEADER + lines("counted", 3));
 
         assertThat(reconcile(file, "--since", "monday")).contains("--since must be", "exit 2");
@@ -220,7 +220,7 @@ class SettlementTest {
     }
 
     @Test
-    void rejects_entire_file_with_big5_encoded_last_line() throws IOException {
+    void rejects_entire_file_if_last_line_is_not_utf8() throws IOException {
         String text = HEADER + lines("big5-", 2_000) + ",re_退款,900,TWD,succeeded\n";
         Path file = Files.write(home.resolve("big5.csv"), text.getBytes(Charset.forName("Big5")));
 

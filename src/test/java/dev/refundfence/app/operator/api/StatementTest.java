@@ -65,7 +65,7 @@ class StatementTest {
     }
 
     @Test
-    void reconciles_refund_that_bank_returned_before_we_recorded_success() throws SQLException {
+    void failed_refund_listed_as_paid_then_returned_needs_no_action() throws SQLException {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
                 INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state, proven)
@@ -80,7 +80,7 @@ class StatementTest {
     }
 
     @Test
-    void detects_duplicate_entry_but_allows_overlapping_settlement_files() throws SQLException {
+    void refund_settled_twice_is_flagged_but_overlapping_files_are_not() throws SQLException {
         book("lap", "succeeded", TEN_EUROS, 3);
         long balance = upload(refund("txn_lap", "lap", 3));
         long payout = upload(charge(4) + refund("txn_lap", "lap", 3));
@@ -105,7 +105,7 @@ class StatementTest {
     }
 
     @Test
-    void since_parameter_excludes_older_lines_and_refunds() throws SQLException {
+    void since_parameter_hides_discrepancies_before_that_date() throws SQLException {
         book("since-booked", "succeeded", TEN_EUROS, 14);
         book("since-agreeing", "succeeded", TEN_EUROS, 15);
         long file = upload(refund("txn_s", "since-unknown", 15) + refund("txn_t", "since-agreeing", 15) + charge(10));
@@ -119,7 +119,7 @@ class StatementTest {
     }
 
     @Test
-    void amount_in_payout_currency_is_not_compared() throws SQLException {
+    void amounts_are_not_compared_if_refund_settled_in_different_currency() throws SQLException {
         book("yen", "succeeded", new Money(1_600, "JPY"), 2);
 
         upload(charge(3) + refund("txn_yen", "yen", 2));
@@ -130,7 +130,7 @@ class StatementTest {
     }
 
     @Test
-    void failed_refund_settled_as_paid_is_flagged_until_money_returns() {
+    void unknown_refund_in_settlement_file_is_flagged_until_its_money_returns() {
         long paid = upload(refund("txn_out", "undone", 2));
         assertThat(differences(paid, "undone")).containsExactly("not_in_books open");
 
@@ -140,7 +140,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_split_across_settlement_batches_is_reported_as_one_discrepancy() throws SQLException {
+    void refund_listed_twice_far_apart_in_file_is_one_discrepancy() throws SQLException {
         book("far", "succeeded", TEN_EUROS, 2);
         String between = IntStream.range(0, SettlementFiles.CHUNK_SIZE / 2)
                 .mapToObj(i -> refund("txn_out" + i, "gap" + i, 2) + "txn_in" + i + ",,refund_failure,re_gap" + i
@@ -178,7 +178,7 @@ class StatementTest {
 
     @ParameterizedTest
     @CsvSource({"failed,not_in_books open", "returned,came_back open"})
-    void handwritten_settlement_file_cannot_hide_refund_in_providers_file(String status, String difference)
+    void handwritten_settlement_file_cannot_override_providers_record_of_paid_refund(String status, String difference)
             throws SQLException {
         String name = "silenced-" + status;
         book(name, "failed", TEN_EUROS, 2);
@@ -213,7 +213,7 @@ class StatementTest {
     }
 
     @Test
-    void reports_old_refund_whose_return_is_missing_from_settlement_file() throws SQLException {
+    void bounced_refund_is_flagged_if_settlement_file_lacks_returned_money() throws SQLException {
         book("ancient", "returned", TEN_EUROS, 90);
         fixture.sql
                 .sql(
@@ -239,7 +239,7 @@ class StatementTest {
     }
 
     @Test
-    void partly_stored_file_is_ignored_until_uploaded_again() throws SQLException {
+    void interrupted_settlement_upload_is_ignored_until_file_is_uploaded_again() throws SQLException {
         book("half-1", "succeeded", TEN_EUROS, 11);
         book("half-2", "succeeded", TEN_EUROS, 11);
         long other = upload(charge(12) + charge(10));

@@ -39,7 +39,7 @@ class RequestSignerTest {
 
     /** The expected values were computed with Python's hmac and json modules, as described in docs/reference/workflow.md. */
     @Test
-    void signatures_match_another_implementation() {
+    void signatures_match_values_computed_in_python() {
         assertThat(SIGNER.sign(MINIMAL).signature())
                 .isEqualTo("2d29e2a8ec313efb04e9636bffc0d2b858209c8c70881aaaa3eeaaa575f824b3");
         assertThat(SIGNER.sign(WITH_EVERY_FIELD).signature())

@@ -53,7 +53,7 @@ class CutResponsesTest {
     }
 
     @Test
-    void drops_every_third_response_not_counting_repeated_requests() {
+    void fault_drops_response_to_every_third_new_request() {
         client.plan("{'do':'cut_response','every':3}");
         List<Integer> cut = new ArrayList<>();
         for (int i = 1; i <= 5; i++) {

@@ -110,7 +110,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void concurrent_retries_execute_once_more_after_idempotency_key_is_forgotten() {
+    void concurrent_retries_with_forgotten_idempotency_key_pay_only_one_duplicate() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
@@ -130,7 +130,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void money_moved_is_counted_separately_for_keys_with_same_prefix() {
+    void idempotency_keys_with_same_prefix_have_separate_refund_totals() {
         String key = client.caller().caller();
         String far = key + "x".repeat(100);
         client.plan("{'do':'forget_key','for_ref_tx':'pay-1'}");
@@ -146,7 +146,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void invalid_transition_reports_current_refund_state() {
+    void invalid_status_change_is_ignored_and_returns_current_status() {
         client.refund("refund-1");
         Response again = client.changeStatus("refund-1", "failed");
         assertThat(again.body().path("applied").asBoolean()).isFalse();

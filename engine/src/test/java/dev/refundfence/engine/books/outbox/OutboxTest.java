@@ -74,7 +74,7 @@ class OutboxTest {
     }
 
     @Test
-    void postponed_event_becomes_due_when_previous_event_is_delivered() {
+    void refunds_next_event_can_be_sent_once_previous_one_is_delivered() {
         store.closedAsSucceeded();
         OutgoingEvent accepted = takeSingleEvent();
         makeAllEventsDue();
@@ -94,7 +94,7 @@ class OutboxTest {
     }
 
     @Test
-    void blocked_events_do_not_hide_a_deliverable_event() {
+    void waiting_events_of_other_refunds_do_not_delay_new_event() {
         store.closedAsSucceeded();
         store.closedAsSucceeded();
         outbox.takeDue(StoreFixture.SHOP, 10, LEASE);
@@ -155,7 +155,7 @@ class OutboxTest {
     }
 
     @Test
-    void event_age_counts_from_first_delivery_try() {
+    void event_age_is_measured_from_first_delivery_attempt_not_creation() {
         store.accepted();
         store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 20 DAY");
         assertThat(takeSingleEvent().age()).isZero();
@@ -178,7 +178,7 @@ class OutboxTest {
     /** {@code dueIn} is the number of seconds until the 10,000 earlier events are due. */
     @ParameterizedTest
     @ValueSource(ints = {-10, 3_600})
-    void taking_events_reads_few_rows_despite_large_backlog(int dueIn) {
+    void fetching_due_events_scans_few_rows_despite_large_backlog(int dueIn) {
         insertTenThousandEvents(dueIn);
         store.accepted();
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {

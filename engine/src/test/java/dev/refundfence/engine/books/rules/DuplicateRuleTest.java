@@ -38,7 +38,7 @@ class DuplicateRuleTest {
             seen in part           | REFUND   |  4500 |  3000 |  3000 | true
             seen money returned    | REFUND   |  3000 |  6000 |  3000 | false
             """)
-    void dashboard_refund_or_chargeback_unknown_to_caller_flags_possible_duplicate(
+    void refund_is_possible_duplicate_if_caller_missed_dashboard_refund_or_chargeback(
             String name, OutflowKind kind, long external, long seen, long amount, boolean isDuplicate) {
         addOutflow(kind, external, null, OutflowState.CONFIRMED, Status.SUCCEEDED);
 
@@ -57,7 +57,7 @@ class DuplicateRuleTest {
             100 | 2999 | 3000 | false
             100 | 3000 | 3000 | true
             """)
-    void threshold_percent_decides_what_is_flagged(int percent, long external, long amount, boolean isDuplicate) {
+    void configured_percentage_decides_how_large_dashboard_refund_counts_as_duplicate(int percent, long external, long amount, boolean isDuplicate) {
         thresholdPercent = percent;
         if (external > 0) {
             addDashboardRefund(external);
@@ -107,7 +107,7 @@ class DuplicateRuleTest {
             batch 1 | batch 1 |    0
             batch 1 | batch 2 | 3000
             """)
-    void refunds_by_other_requesters_count_as_possible_duplicates(String first, String second, long externalMinor) {
+    void refund_requested_by_someone_else_counts_as_possible_duplicate(String first, String second, long externalMinor) {
         Refund refund = addOpenRefund(requester(second), 3_000);
         Refund open = addOpenRefund(requester(first), 3_000);
         assertThat(unseenMinor(refund)).as("reserved").isEqualTo(externalMinor);
@@ -128,7 +128,7 @@ class DuplicateRuleTest {
 
     @ParameterizedTest
     @CsvSource({"FAILED", "CANCELLED", "RETURNED"})
-    void failed_refund_paid_later_flags_retry_as_duplicate(RefundState reported) {
+    void retry_is_possible_duplicate_if_failed_original_is_paid_after_all(RefundState reported) {
         Refund first = addRefund(Requester.SHOP, 3_000, 0, reported);
         Refund retry = addOpenRefund(Requester.SHOP, 3_000);
         assertThat(isPossibleDuplicate(retry)).isFalse();
@@ -138,7 +138,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void failed_refund_corrected_to_succeeded_flags_retry_as_duplicate() {
+    void retry_is_possible_duplicate_if_original_was_corrected_to_succeeded() {
         var recordedPayout = new RecordedPayout("re_1", new Money(3_000, "EUR"));
         var corrected = new Refund(
                 1,
@@ -162,7 +162,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void manual_payout_is_flagged_after_equal_shop_refund() {
+    void manual_payout_is_possible_duplicate_if_same_amount_was_already_refunded() {
         addPaidRefund(Requester.SHOP, 3_000, 0);
         Refund stuck = addOpenRefund(Requester.SHOP, 3_000);
 
@@ -223,7 +223,7 @@ class DuplicateRuleTest {
             3000 | []
             4500 | [PAID_TWICE]
             """)
-    void alerts_if_dashboard_refund_changes_after_ours_is_marked_already_paid(long external, String cases) {
+    void operator_is_alerted_if_dashboard_refund_that_replaced_ours_changes_amount(long external, String cases) {
         addRefund(Requester.SHOP, 3_000, 3_000, RefundState.PAID_ANOTHER_WAY);
         addDashboardRefund(external);
 

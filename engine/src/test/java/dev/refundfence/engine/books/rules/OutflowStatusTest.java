@@ -61,7 +61,7 @@ class OutflowStatusTest {
     private static final OutflowStatus REPORTED_BY_WEBHOOK = NONE.afterHint(SUCCEEDED, false, true, START);
 
     @Test
-    void refund_confirmed_by_operators_is_reversed_when_provider_reports_failure_again() {
+    void refund_marked_paid_by_operators_is_reversed_if_lookup_shows_failure() {
         OutflowStatus assigned = OutflowStatus.NONE
                 .afterProof(Status.FAILED, true, false, START)
                 .afterHint(Status.SUCCEEDED, false, false, START)
@@ -87,7 +87,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void unconfirmed_refund_is_looked_up_until_overdue() {
+    void unverified_refund_becomes_overdue_after_a_day_of_inconclusive_lookups() {
         assertThat(allReachableStatuses())
                 .filteredOn(status -> status.state() == REPORTED)
                 .isNotEmpty()
@@ -128,7 +128,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void refund_is_looked_up_if_failure_webhook_preceded_success() {
+    void successful_refund_is_looked_up_again_if_failure_webhook_came_first() {
         OutflowStatus early = NONE.afterHint(FAILED, false, true, START);
         assertThat(early.needsLookup()).isFalse();
 
@@ -156,7 +156,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void newest_refund_status_wins_if_provider_can_retry_failed_refunds() {
+    void lookup_can_change_failed_refund_to_paid_if_provider_retries_refunds() {
         assertThat(RETURNED.afterProof(SUCCEEDED, false, false, START).state()).isEqualTo(REPORTED);
         assertThat(RETURNED.afterProof(SUCCEEDED, true, false, START)).isEqualTo(PAID);
 
@@ -166,7 +166,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void pending_refund_is_polled_and_stale_pending_is_ignored() {
+    void pending_refund_is_polled_unless_already_known_to_be_paid() {
         OutflowStatus pending = NONE.afterProof(PENDING, false, true, START);
 
         assertThat(pending.state()).isEqualTo(CONFIRMED);
@@ -188,7 +188,7 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @CsvSource({"5, 35, REVERSED", "4, 35, REPORTED", "5, 34, REPORTED"})
-    void settlement_line_is_dropped_when_provider_repeatedly_finds_no_refund(
+    void refund_from_settlement_file_is_discarded_if_repeated_lookups_find_nothing(
             int first, int second, OutflowState state) {
         OutflowStatus after = REPORTED_BY_FILE
                 .afterNotFound(true, CONTRACT, START.plusSeconds(first))
@@ -209,7 +209,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void lookups_showing_success_override_settlement_file_but_not_failure_webhook() {
+    void lookups_can_disprove_failure_in_settlement_file_but_not_in_webhook() {
         OutflowStatus byFile = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, true, true, START));
         OutflowStatus byProvider = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, false, true, START));
 
@@ -230,7 +230,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void unconfirmed_refund_is_dropped_if_provider_says_it_is_not_one() {
+    void unverified_refund_is_discarded_if_provider_says_transaction_is_no_refund() {
         OutflowStatus revived = NONE.afterOperatorDecision(REVERSED).afterHint(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
@@ -246,7 +246,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void operator_entered_refund_id_needs_review_only_if_not_found() {
+    void refund_id_entered_by_operator_needs_review_if_provider_cannot_find_it() {
         OutflowStatus assigned = NONE.afterOperatorsAssignToRefund(START);
         OutflowStatus notFound = assigned.afterNotFound(true, CONTRACT, START.plusSeconds(5))
                 .afterNotFound(true, CONTRACT, START.plusSeconds(35));
@@ -266,7 +266,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void one_successful_lookup_verifies_refund_confirmed_by_operators() {
+    void refund_marked_paid_by_operators_is_verified_by_one_successful_lookup() {
         OutflowStatus checked = confirmedAgainstFailure().afterFound(SUCCEEDED, true, CONTRACT, START);
 
         assertThat(checked.proven()).isEqualTo(SUCCEEDED);
@@ -283,7 +283,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void new_failure_reverses_refund_that_operators_confirmed_twice() {
+    void lookup_showing_failure_reverses_refund_that_operators_twice_marked_paid() {
         OutflowStatus confirmedAgain = confirmedAgainstFailure()
                 .afterInconclusiveLookup(CONTRACT, NEXT_DAY)
                 .afterOperatorsConfirmRefund(CONTRACT, NEXT_DAY);

@@ -47,7 +47,7 @@ class PaymentBooksTest {
     }
 
     @Test
-    void unverified_settlement_line_forces_full_recalculation_only_after_refund_finishes() {
+    void settlement_entry_for_finished_refund_forces_recalculation_of_payment_balance() {
         Money amount = new Money(3_000, "EUR");
 
         assertThat(isOrdinaryAfterHint(amount, RefundState.RUNNING, null)).isTrue();
@@ -56,7 +56,7 @@ class PaymentBooksTest {
     }
 
     @Test
-    void completeness_check_fails_if_only_payment_totals_were_loaded() {
+    void requiring_full_refund_history_throws_if_only_totals_were_loaded() {
         var all = new CompleteBooks(
                 new Money(10_000, "EUR"), null, 50, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED);
         PaymentBooks summed = all.withStoredBalance(0, 3_000);

@@ -98,12 +98,12 @@ class EvidenceFoldTest {
 
     @ParameterizedTest
     @MethodSource("ranks")
-    void strongest_evidence_decides_the_outcome(Row row) {
+    void most_conclusive_provider_result_decides_refund_outcome(Row row) {
         assertThat(fold(verified(row.proven()), row.current())).isEqualTo(row.expected());
     }
 
     @Test
-    void order_of_observations_does_not_matter() {
+    void order_of_provider_results_does_not_change_refund_outcome() {
         for (List<ProviderOutcome> three : choices(3)) {
             for (ProviderOutcome current : ALL) {
                 ProviderOutcome expected = fold(verified(three), current);
@@ -115,7 +115,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void order_of_confirmed_and_unconfirmed_observations_does_not_matter() {
+    void order_of_verified_and_unverified_results_does_not_change_refund_outcome() {
         for (List<ProviderOutcome> pair : choices(2)) {
             List<Observation> mixed = List.of(observation(pair.getFirst(), true), observation(pair.getLast(), false));
             for (ProviderOutcome current : ALL) {
@@ -125,7 +125,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void repeated_observation_changes_nothing() {
+    void duplicate_provider_result_does_not_change_refund_outcome() {
         for (List<ProviderOutcome> two : choices(2)) {
             List<ProviderOutcome> twice = new ArrayList<>(two);
             twice.addAll(two);
@@ -136,7 +136,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void unconfirmed_observation_never_decides_refund_outcome() {
+    void unverified_webhook_never_decides_refund_outcome() {
         for (ProviderOutcome hint : ALL) {
             for (ProviderOutcome current : ALL) {
                 ProviderOutcome folded = fold(List.of(observation(hint, false)), current);
@@ -166,7 +166,7 @@ class EvidenceFoldTest {
 
     @ParameterizedTest
     @MethodSource("hints")
-    void unconfirmed_observation_of_paid_refund_requires_lookup(Row row) {
+    void unverified_success_webhook_turns_decline_into_unknown_outcome(Row row) {
         Observation hint = observation(row.proven().getFirst(), false);
 
         assertThat(fold(List.of(hint), row.current())).isEqualTo(row.expected());

@@ -98,7 +98,7 @@ class OutcomeRulesTest {
 
     @ParameterizedTest
     @MethodSource("confirmations")
-    void operators_confirmation_of_refund_applies_only_if_outcome_is_unknown(
+    void operator_marking_refund_paid_counts_only_if_providers_result_is_unknown(
             ProviderOutcome combined, ProviderOutcome expected) {
         assertThat(OutcomeRules.withConfirmation(combined, "re_1")).isEqualTo(expected);
         assertThat(OutcomeRules.withConfirmation(combined, null)).isEqualTo(combined);

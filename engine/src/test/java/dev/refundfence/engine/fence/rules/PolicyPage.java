@@ -15,21 +15,21 @@ final class PolicyPage {
                 # Refund policy: what happens after a provider call
 
                 After each call to the provider, `RefundPolicy` decides the refund's next step. The table lists every rule.
-                The *outcome* combines everything that the provider has reported about the refund, not just its last response.
-                A *send* asks the provider to pay the refund, and a *lookup* asks for the refund's status.
+                A refund's *outcome* combines everything that the provider has reported about the refund, not just its last response.
+                A *request* asks the provider to pay the refund, and a *lookup* asks for the refund's status.
 
                 | decision | meaning |
                 |---|---|
                 | `complete` | The refund is recorded as paid. |
                 | `fail` | Nothing was paid, and the amount is refundable again. |
                 | `paid another way` | A chargeback has already paid the customer. |
-                | `reschedule` | Another call follows later: a `send`, a lookup (`reconcile`), or the same call again. |
-                | `review` | An operator must decide. The review reason follows the word. |
+                | `reschedule` | We call the provider again later, to send the refund (`send`), look it up (`reconcile`), or repeat the last call. |
+                | `review` | An operator must decide. The code after `review` gives the reason. |
 
                 The outcome NotSent means that the call never reached the provider, or that the provider did not process it.
-                A resend is *safe* while the provider guarantees to remember the refund's idempotency key.
-                Time limits such as `unknown-for` come from the [provider's contract](provider-contracts.md).
-                Backoff starts at one second and doubles up to five minutes.
+                Resending a refund is *safe* as long as the provider guarantees to remember the refund's idempotency key.
+                The table shows default time limits. Named limits such as `unknown-for` are [set for each provider](provider-contracts.md).
+                The delay between retries starts at one second and doubles up to five minutes.
 
                 This page is generated from the test cases in `PolicyRow`. To regenerate it, run:
 

@@ -14,17 +14,17 @@ enum PolicyRow {
             """),
     AMBIGUOUS(
             "Ambiguous",
-            "Several refunds match, or the only match may belong to another request.",
+            "A lookup found one or more refunds at the provider, but we cannot tell whether any of them is ours.",
             "review outcome_unknown",
             """
             ambiguous | send 0 unknown, lookup 3600 ambiguous | ambiguous | usual | 3601 | review outcome_unknown
             """),
-    MISMATCH("Mismatch", "The amount, currency or payment differs from our request.", "review amount_mismatch", """
+    MISMATCH("Mismatch", "The provider's refund has a different amount, currency or payment than we requested.", "review amount_mismatch", """
             mismatch | send 0 mismatch | mismatch | usual | 1 | review amount_mismatch
             """),
     PENDING(
             "Pending",
-            "The refund is within `pending-for`. Lookups follow the `polling` schedule.",
+            "The refund is pending at the provider, and its time limit (`pending-for`) has not passed. We keep polling its status.",
             "reschedule reconcile",
             """
             pending, first delay                               | send 0 pending | pending | usual | 1 | reschedule reconcile 60.0s
@@ -45,16 +45,16 @@ enum PolicyRow {
             """),
     QUEUED(
             "Pending",
-            "The provider has queued the refund until you add funds. Lookups continue with no time limit.",
+            "The provider has queued the refund until you add funds. We keep polling its status with no time limit.",
             "reschedule reconcile",
             """
             queued refund has no time limit | send 0 pending | queued | usual | 604800 | reschedule reconcile 3600.0s
             """),
     PENDING_TOO_LONG(
-            "Pending", "The refund has been pending for longer than `pending-for`.", "review pending_too_long", """
+            "Pending", "The refund has been pending at the provider for longer than its time limit (`pending-for`).", "review pending_too_long", """
             pending, limit reached | send 0 pending, lookup 60 pending | pending | usual | 604800 | review pending_too_long
             """),
-    FAILED("Failed", "The refund failed, and none of our other requests can still cause it to be paid.", "fail", """
+    FAILED("Failed", "The provider reports that the refund failed, and no request of ours that could still pay it is in flight.", "fail", """
             one send                                         | send 0 failed | failed | retries-failed | 1 | fail account_closed
             one send, reported by a lookup                   | send 0 unknown, lookup 60 failed | failed | retries-failed | 61 | fail account_closed
             the other send never reached the provider        | send 0 unknown, send 400 not_sent, lookup 500 failed | failed | retries-failed | 501 | fail account_closed
@@ -71,12 +71,12 @@ enum PolicyRow {
             declined for days | send 0 declined, send 200000 declined | too_early | usual | 200001 | reschedule send 86400.0s
             """),
     FAILED_NEVER_CAPTURED(
-            "Failed", "The payment is still not captured 25 days after the first send.", "review not_captured", """
+            "Failed", "The payment is still not captured 25 days after we first sent the refund.", "review not_captured", """
             limit reached | send 0 declined, send 2160000 declined | too_early | usual | 2160000 | review not_captured
             """),
     FAILED_FOR_NOW(
             "Failed",
-            "None of our other requests can be paid, and an operator must fix the failure's cause, such as a low balance.",
+            "The refund failed for a reason that an operator must fix, such as a low balance. No request of ours is still in flight.",
             "review",
             """
             the send was accepted            | send 0 pending, lookup 60 unknown | failed_low | usual | 61 | review insufficient_balance
@@ -85,14 +85,14 @@ enum PolicyRow {
             """),
     FAILED_FOR_NOW_UNANSWERED(
             "Failed",
-            "An operator must fix the failure's cause, but our request got no response and may still reach the provider.",
+            "The refund failed for a reason that an operator must fix. Our own request got no response and may still be in flight, so we look up the refund again first.",
             "reschedule reconcile",
             """
             no response | send 0 unknown, lookup 60 failed | failed_low | usual | 61 | reschedule reconcile 3539.0s
             """),
     FAILED_ANOTHER_OPEN(
             "Failed",
-            "Another send may still arrive and make the provider retry the failed refund.",
+            "The refund failed, but we sent it more than once. A delayed request could still make the provider retry and pay it.",
             "reschedule reconcile",
             """
             two sends, provider retries failed refunds | send 0 unknown, send 400 unknown, lookup 500 failed | failed | retries-failed | 501 | reschedule reconcile 3499.0s
@@ -102,15 +102,14 @@ enum PolicyRow {
             """),
     FAILED_TOO_LONG(
             "Failed",
-            "Another send may have retried the failed refund, and `unknown-for` has passed.",
+            "The refund failed, but we sent it more than once. After a day (`unknown-for`), we still do not know whether the other request paid it.",
             "review outcome_unknown",
             """
             no later report within the limit | send 0 unknown, send 400 unknown, lookup 500 failed, lookup 899999 unknown | failed | retries-failed | 900000 | review outcome_unknown
             """),
     DECLINED(
             "Declined",
-            "Every send was declined for a permanent reason, or the provider would replay this decline for the "
-                    + "idempotency key.",
+            "The provider declined the refund for good: either every request got a permanent error, or the provider always repeats its first response to an idempotency key.",
             "fail",
             """
             the only send                                 | send 0 declined | declined | usual | 1 | fail card_closed
@@ -122,7 +121,7 @@ enum PolicyRow {
             """),
     DECLINED_NO_MONEY(
             "Declined",
-            "Every send was declined because the merchant's balance is too low.",
+            "The provider declined every request because your balance there is too low.",
             "review insufficient_balance",
             """
             the only send                            | send 0 declined | no_money | usual | 1 | review insufficient_balance
@@ -132,51 +131,50 @@ enum PolicyRow {
             """),
     DECLINED_FOR_SELLER(
             "Declined",
-            "Every send was declined because the seller's balance is too low.",
+            "The provider declined every request because the marketplace seller's balance is too low.",
             "review seller_balance_low",
             """
             the only send | send 0 declined | seller_low | usual | 1 | review seller_balance_low
             """),
     DECLINED_FOR_NOW(
-            "Declined", "Every send was declined for a reason that an operator can fix.", "review fix_and_resend", """
+            "Declined", "The provider declined every request for a reason that an operator can fix.", "review fix_and_resend", """
             the only send | send 0 declined | for_now | usual | 1 | review fix_and_resend
             """),
     DECLINED_FOR_A_DISPUTE(
             "Declined",
-            "The first send was declined because of a dispute. If we then find that dispute on the payment, the refund "
-                    + "is put on hold.",
+            "The provider declined our first request because the payment is disputed. We check the payment before resending, and put the refund on hold if we find the dispute.",
             "reschedule send",
             """
             the only send | send 0 declined | for_dispute | usual | 1 | reschedule send 1.0s
             """),
     DECLINED_FOR_A_DISPUTE_AGAIN(
-            "Declined", "A later send was declined because of a dispute.", "review payment_disputed", """
+            "Declined", "We resent the refund, and the provider declined it because the payment is disputed.", "review payment_disputed", """
             the second send | send 0 declined, send 5 declined | for_dispute | usual | 6 | review payment_disputed
             """),
     DECLINED_REVERSAL(
             "Declined",
-            "Every send was declined because the seller's share cannot be taken back.",
+            "The provider declined every request because it cannot take the money back from the marketplace seller.",
             "review reversal_declined",
             """
             the only send | send 0 declined | reversal | usual | 1 | review reversal_declined
             """),
     DECLINED_UNCLEAR(
             "Declined",
-            "Every send was declined, but the reason may mean that the customer already has the money.",
+            "The provider declined every request, with an error that may mean that the customer was already refunded.",
             "review decline_unclear",
             """
             the only send | send 0 declined | unclear | usual | 1 | review decline_unclear
             """),
     DECLINED_REPLAYED(
             "Declined",
-            "We resent the refund, but the provider only repeated an earlier decline whose cause can be fixed. The next send uses a new idempotency key.",
+            "We resent a declined refund, but the provider only replayed its old response, whose cause may be fixed by now. We send the refund again with a new idempotency key.",
             "reschedule send",
             """
             a resend | send 0 declined, send 9000 declined | replayed | usual | 9001 | reschedule send 1.0s
             """),
     DECLINED_AFTER_UNKNOWN(
             "Declined",
-            "One send was declined, but another may have been paid. More lookups are needed.",
+            "We sent the refund more than once, and one request was declined while another may have been paid. We keep looking up the refund.",
             "reschedule reconcile",
             """
             after an unknown send                            | send 0 unknown, send 400 declined | declined | usual | 401 | reschedule reconcile 60.0s
@@ -191,8 +189,7 @@ enum PolicyRow {
             """),
     DECLINED_RESEND(
             "Declined",
-            "One send was declined for a fixable reason, lookups confirm that the other created no refund, and a "
-                    + "resend is safe. This excludes two declines in a row.",
+            "One request was declined for a fixable reason, and another got no response. Lookups find no refund, so we resend it while the idempotency key is valid. We stop resending after two declines in a row.",
             "reschedule send",
             """
             the first request was lost           | send 0 unknown, send 400 declined, lookup 461 not_found, lookup 761 not_found | no_money | usual | 762 | reschedule send 1.0s
@@ -201,7 +198,7 @@ enum PolicyRow {
             """),
     DECLINED_UNRESOLVED(
             "Declined",
-            "One send was declined, another may have been paid, and neither more lookups nor a resend can tell.",
+            "One request was declined, but another may have been paid. We have no way left to find out whether it was.",
             "review outcome_unknown",
             """
             enough lookups found nothing                         | send 0 unknown, send 400 declined, lookup 461 not_found, lookup 3600 not_found | declined | usual | 3601 | review outcome_unknown
@@ -211,7 +208,7 @@ enum PolicyRow {
             the key is too old for a resend                      | send 0 declined, send 90000 unknown, lookup 90061 not_found, lookup 93600 not_found | no_money | usual | 93601 | review outcome_unknown
             lookups stayed inconclusive                          | send 0 unknown, send 400 declined, lookup 7199 unknown | unknown | usual | 7200 | review outcome_unknown
             """),
-    NOT_SENT("NotSent", "A temporary problem stopped the call. The call is retried with backoff.", "reschedule", """
+    NOT_SENT("NotSent", "A temporary problem, such as a rate limit, prevented our call to the provider. We retry the call with backoff.", "reschedule", """
             first retry repeats the send                   | send 0 not_sent | not_sent | usual | 1 | reschedule send 1.0s
             backoff grows with each retry                  | send 0 not_sent, claim-send 1, send 3 not_sent | not_sent | usual | 4 | reschedule send 4.0s
             backoff is capped at five minutes              | claim-send 0, claim-send 1, claim-send 2, claim-send 3, claim-send 4, claim-send 5, claim-send 6, claim-send 7, claim-send 8, claim-send 9, claim-send 10 | not_sent | usual | 11 | reschedule send 300.0s
@@ -226,7 +223,7 @@ enum PolicyRow {
             """),
     NOT_SENT_LOOKUP_INSTEAD(
             "NotSent",
-            "We could not resend the refund and it is now unsafe to do so, or its last lookup is due.",
+            "Something prevented us from resending the refund. We look it up instead if a resend could now pay twice, or if our earlier request can no longer be in flight.",
             "reschedule reconcile",
             """
             earlier send may have arrived | send 0 unknown, claim-send 3600 | exceeds | usual | 3601 | reschedule reconcile 1.0s
@@ -235,7 +232,7 @@ enum PolicyRow {
             """),
     NOT_SENT_OPEN_TOO_LONG(
             "NotSent",
-            "Calls have been stopped for `unknown-for`, and an earlier send may have been paid.",
+            "An earlier request may have been paid, and something has prevented further calls to the provider for a day (`unknown-for`).",
             "review outcome_unknown",
             """
             outage outlasts the time limit                         | send 0 unknown, lookup 100 not_sent, claim-lookup 7299 | not_sent | usual | 7300 | review outcome_unknown
@@ -245,7 +242,7 @@ enum PolicyRow {
             """),
     NOT_SENT_INVALID(
             "NotSent",
-            "The request cannot be built, or the stored request does not match the refund.",
+            "We cannot build a valid request for the provider, or the request that we saved for resending does not match the refund.",
             "reschedule send",
             """
             first attempt is retried | claim-send 0 | invalid | usual | 1 | reschedule send 1.0s
@@ -258,12 +255,12 @@ enum PolicyRow {
             decided immediately | send 0 unknown, lookup 3600 not_found, claim-send 4000 | proposal | usual | 4001 | review decision_unapproved
             """),
     NOT_SENT_DISPUTE_LOST(
-            "NotSent", "The whole payment was charged back, and no send can have been paid.", "paid another way", """
+            "NotSent", "The whole payment was charged back, and our refund is certainly unpaid.", "paid another way", """
             decided immediately | send 0 not_sent, claim-send 1 | lost | usual | 2 | paid another way
             """),
     NOT_SENT_EXCEEDS(
             "NotSent",
-            "The refundable balance is too low, and no send can have been paid.",
+            "The payment's refundable balance is too low, and our refund is certainly unpaid.",
             "review exceeds_refundable",
             """
             decided immediately | claim-send 0 | exceeds | usual | 1 | review exceeds_refundable
@@ -300,7 +297,7 @@ enum PolicyRow {
             """),
     NOT_SENT_NOT_CAPTURED(
             "NotSent",
-            "The payment is not captured after 25 days, or had already failed when we first fetched it.",
+            "The payment is still not captured after 25 days, or it had already failed when we first fetched it from the provider.",
             "review not_captured",
             """
             25 days                                  | stopped 0 not_captured | not_captured | usual | 2160000 | review not_captured
@@ -309,34 +306,34 @@ enum PolicyRow {
             an outage does not restart the 25 days   | stopped 0 not_captured, stopped 200000 unreachable, stopped 2160000 not_captured | not_captured | usual | 2160000 | review not_captured
             """),
     NOT_SENT_SELLER_AWAITED(
-            "NotSent", "The payment's seller has disconnected. The refund waits for up to 7 days.", "reschedule", """
+            "NotSent", "The marketplace seller has disconnected their account from your platform. The refund waits for up to 7 days.", "reschedule", """
             nothing was sent       | stopped 0 seller_disconnected, stopped 600000 seller_disconnected | seller_disconnected | usual | 600000 | reschedule send 300.0s
             a send got no response | send 0 unknown, lookup 60 not_sent | seller_disconnected | usual | 61 | reschedule reconcile 60.0s
             """),
     NOT_SENT_SELLER_GONE(
             "NotSent",
-            "The seller is still disconnected after 7 days, and no send can have been paid.",
+            "The seller's account is still disconnected after 7 days, and our refund is certainly unpaid.",
             "review seller_disconnected",
             """
             7 days | stopped 0 seller_disconnected, stopped 604800 seller_disconnected | seller_disconnected | usual | 604800 | review seller_disconnected
             """),
     NOT_SENT_CAPTURE_ENDED(
             "NotSent",
-            "The payment failed while the refund waited for its capture, and no send can have been paid.",
+            "The refund was waiting for the payment to be captured, but the payment failed. Our refund is certainly unpaid.",
             "fail capture_ended",
             """
             the debit fails | stopped 0 not_captured, stopped 60 capture_ended | capture_ended | usual | 61 | fail capture_ended
             """),
     NOT_SENT_DISPUTED(
             "NotSent",
-            "A dispute has stopped the send for `unknown-for`, and no send can have been paid.",
+            "A dispute has blocked the refund for a day (`unknown-for`), and our refund is certainly unpaid.",
             "review payment_disputed",
             """
             dispute lasts until the time limit | claim-send 0 | disputed | usual | 7200 | review payment_disputed
             """),
     NOT_SENT_TOO_LONG(
             "NotSent",
-            "Another problem has stopped the send for `unknown-for`, and no send can have been paid.",
+            "Any other problem, such as an outage, has blocked the refund for a day (`unknown-for`), and our refund is certainly unpaid.",
             "review fix_and_resend",
             """
             limit reached             | send 0 not_sent | not_sent | usual | 7200 | review fix_and_resend
@@ -344,7 +341,7 @@ enum PolicyRow {
             """),
     UNKNOWN_SEND(
             "Unknown",
-            "A send got no clear response. A lookup follows after `visibility-delay`.",
+            "We sent the refund and got no clear response. We look it up once the provider has had time to list it (`visibility-delay`).",
             "reschedule reconcile",
             """
             lookup waits for the visibility delay | send 0 unknown | unknown | usual | 1 | reschedule reconcile 60.0s
@@ -365,7 +362,7 @@ enum PolicyRow {
             """),
     UNKNOWN_TOO_LONG(
             "Unknown",
-            "The outcome is still unknown after `unknown-for`, and operators have not confirmed the payout.",
+            "After a day (`unknown-for`), neither the provider nor operators have confirmed whether the refund was paid.",
             "review outcome_unknown",
             """
             limit reached                                       | send 0 unknown, lookup 7199 unknown | unknown | usual | 7200 | review outcome_unknown
@@ -375,7 +372,7 @@ enum PolicyRow {
             """),
     RESEND_INSTEAD_OF_LOOKUP(
             "Unknown or NotFound",
-            "A send may have arrived and cannot be looked up, but a resend is safe.",
+            "Our request may have reached the provider, and we cannot look up the refund. The provider still remembers the idempotency key, so we resend.",
             "reschedule send",
             """
             resend replaces the missing lookup | send 0 unknown, lookup 60 unknown | unknown | no-lookup | 61 | reschedule send 1.0s
@@ -385,14 +382,14 @@ enum PolicyRow {
             """),
     NO_LOOKUP_AND_NO_RESEND(
             "Unknown",
-            "A send may have arrived, the provider has no lookup for this payment, and a resend is not safe.",
+            "Our request may have reached the provider. We cannot look up this payment's refunds, and resending could pay twice.",
             "review outcome_unknown",
             """
             decided immediately | send 0 unknown, no-lookup 60 | unknown | no-guarantee | 61 | review outcome_unknown
             """),
     NOTHING_SENT(
             "NotFound",
-            "No send can have reached the provider. This also applies if the provider has no lookup.",
+            "None of our requests can have reached the provider, so sending is safe even if we cannot look up the refund.",
             "reschedule send",
             """
             provider has no lookup, and nothing was sent            | claim-send 0, lookup 60 unknown | unknown | no-lookup | 61 | reschedule send 0.0s
@@ -406,7 +403,7 @@ enum PolicyRow {
             """),
     NOTHING_SENT_TOO_LONG(
             "NotFound",
-            "No send has reached the provider, because our workers have kept stalling for `unknown-for`.",
+            "For a day (`unknown-for`), our workers have stalled every time before they could send the refund.",
             "review fix_and_resend",
             """
             limit reached                        | claim-send 0, lookup 60 not_found, claim-send 7200, lookup 7259 not_found | not_found | usual | 7260 | review fix_and_resend
@@ -414,7 +411,7 @@ enum PolicyRow {
             """),
     NOT_FOUND_UNCONFIRMED(
             "NotFound",
-            "A send may have arrived, and more lookups are needed to confirm that it created no refund.",
+            "Our request may have reached the provider, but a lookup found no refund. We repeat the lookup to be sure.",
             "reschedule reconcile",
             """
             lookup came before the visibility delay          | send 0 -, lookup 30 not_found | not_found | usual | 31 | reschedule reconcile 29.0s
@@ -427,14 +424,14 @@ enum PolicyRow {
             """),
     NOT_FOUND_WITHOUT_LOOKUP(
             "NotFound",
-            "A send may have arrived, lookups need a provider refund ID that we do not have, and a resend is not safe.",
+            "Our request may have reached the provider, so resending could pay twice. The provider finds refunds only by its own refund ID, which we have not received.",
             "reschedule reconcile",
             """
             without a usable lookup | send 0 unknown, lookup 60 not_found | not_found | no-lookup-no-guarantee | 61 | reschedule reconcile 1.0s
             """),
     NOT_FOUND_RESEND(
             "NotFound",
-            "Lookups confirm that the refund does not exist, and a resend is safe.",
+            "Lookups confirm that the provider has no such refund, and the provider still remembers the idempotency key.",
             "reschedule send",
             """
             allowed, and the key is valid                    | send 0 unknown, lookup 60.000001 not_found, lookup 360.000001 not_found | not_found | usual | 361 | reschedule send 1.0s
@@ -444,7 +441,7 @@ enum PolicyRow {
             """),
     NOT_FOUND_NO_GUARANTEE(
             "NotFound",
-            "Lookups confirm that the refund does not exist, but a resend is not safe.",
+            "Lookups find no refund, but resending could pay twice because the provider may not remember the idempotency key.",
             "review outcome_unknown",
             """
             resend window has just ended              | send 0 unknown, lookup 60.000001 not_found, lookup 3600 not_found | not_found | usual | 82792 | review outcome_unknown
@@ -454,21 +451,21 @@ enum PolicyRow {
             """),
     NOT_FOUND_LAST_RESEND(
             "NotFound",
-            "Lookups confirm that the refund does not exist, and we have already resent it after `unknown-for`.",
+            "Lookups still find no refund, although we have been resending it for over a day (`unknown-for`).",
             "review outcome_unknown",
             """
             last resend came after the time limit | send 0 unknown, send 7200 unknown, lookup 7261 not_found, lookup 10800 not_found | not_found | usual | 10801 | review outcome_unknown
             """),
     REPORT_AGAINST_DECLINE(
             "Unknown",
-            "Every send was declined, but the provider also reported the refund as paid. Lookups try to confirm that for up to `unknown-for`.",
+            "The provider declined every request, but a webhook or settlement file says that the refund was paid. We keep looking up the refund for up to a day (`unknown-for`).",
             "reschedule reconcile",
             """
             wrong settlement line arrives days later | send 0 declined, lookup 900000 not_found, lookup 900300 not_found | unknown | usual | 900301 | reschedule reconcile 2.0s
             """),
     LAST_LOOKUP(
             "Any",
-            "The refund needs review, but a send got no response. The review waits for one last lookup after `max-in-flight`.",
+            "The refund would need review, but one of our requests got no response. We first wait until that request can no longer arrive (`max-in-flight`), and look up the refund once more.",
             "reschedule reconcile",
             """
             no resend is allowed                        | send 0 unknown, lookup 60.000001 not_found, lookup 360.000001 not_found | not_found | no-guarantee | 361 | reschedule reconcile 3239.0s

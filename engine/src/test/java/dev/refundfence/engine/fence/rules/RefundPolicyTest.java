@@ -62,7 +62,7 @@ class RefundPolicyTest {
     }
 
     @Test
-    void pending_response_keeps_its_provider_refund_id() {
+    void pending_refund_is_rescheduled_with_providers_refund_id() {
         RefundFacts facts = CallHistory.of("send 0 pending").facts();
 
         Decision decision = RefundPolicy.decide(facts, outcome("pending"), Contracts.USUAL, CallHistory.at(1));
@@ -162,7 +162,7 @@ class RefundPolicyTest {
         "not_sent, 'claim-send 0, claim-send 899990, claim-send 900000'",
         "not_found, 'claim-send 0, claim-send 899990, lookup 900000 not_found'"
     })
-    void pause_does_not_count_toward_retry_time_limit(String outcomeWord, String history) {
+    void time_while_provider_is_paused_does_not_count_toward_retry_deadline(String outcomeWord, String history) {
         CallHistory calls = CallHistory.of(history);
         ProviderOutcome outcome = outcome(outcomeWord);
         assertThat(RefundPolicy.decide(calls.facts(), outcome, Contracts.USUAL, CallHistory.at(900_001)))

@@ -21,13 +21,13 @@ class RefundTransitionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void listed_transition_is_allowed(Row row) {
+    void state_change_listed_in_transition_table_is_allowed(Row row) {
         assertThat(RefundTransitions.require(row.from(), row.cause())).isEqualTo(row);
     }
 
     @ParameterizedTest
     @EnumSource(RefundState.class)
-    void unlisted_transition_is_rejected(RefundState from) {
+    void state_change_missing_from_transition_table_throws(RefundState from) {
         for (TransitionCause cause : TransitionCause.values()) {
             if (rows().stream().noneMatch(row -> row.from() == from && row.cause() == cause)) {
                 assertThatThrownBy(() -> RefundTransitions.require(from, cause))
@@ -38,7 +38,7 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void new_refund_cannot_be_completed() {
+    void refund_cannot_be_created_directly_in_completed_state() {
         assertThatThrownBy(() -> RefundTransitions.require(null, TransitionCause.COMPLETED))
                 .hasMessage("no transition from nothing by completed");
     }

@@ -65,7 +65,7 @@ class SendRulesTest {
             reversed 30                    |                         |
             old key                        | LOOK_UP_FIRST           |
             """)
-    void first_matching_rule_stops_the_send(String known, StopReason reason, HoldReason hold) {
+    void blocked_refund_reports_first_rule_that_forbids_sending_it(String known, StopReason reason, HoldReason hold) {
         List<String> facts = List.of(known.split(", "));
         SendFacts send =
                 facts(facts, new PaymentRead.Described(CAPTURED, null, false, RefundCoverage.EXPLAINED), Set.of());
@@ -133,7 +133,7 @@ class SendRulesTest {
             dashboard 15     | [POSSIBLE_DUPLICATE]
             lost 100         | [DISPUTE_LOST, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE]
             """)
-    void rules_about_payment_also_apply_to_manual_payout(String known, String reasons) {
+    void payment_problems_that_block_refund_also_block_manual_payout(String known, String reasons) {
         PayoutFacts payout = payout(List.of(known.split(", ")), PaymentRead.NOT_READ, Set.of());
 
         assertThat(SendRules.findReasonsToStop(payout).stream()

@@ -20,9 +20,9 @@ final class StateMachinePage {
         return """
                 # The states of a refund
 
-                A refund in `ready`, `running` or `manual_review` is open, and its amount is reserved.
+                A refund in `ready`, `running` or `manual_review` is unfinished, and its amount is subtracted from the payment's refundable balance.
                 When the refund moves to a final state, the payment's refundable balance is recalculated.
-                A finished refund never reopens. Its state changes only if the money is returned, or if operators correct it.
+                A finished refund never reopens. A final state changes only if the customer's bank sends the money back, or if operators correct the state.
                 Every transition adds a row to the table `refund_transitions`, in the same transaction.
 
                 This page is generated from `RefundTransitions`. To regenerate it, run:

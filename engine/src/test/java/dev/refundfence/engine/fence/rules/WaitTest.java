@@ -20,7 +20,7 @@ class WaitTest {
         "SELLER_DISCONNECTED, SELLER_DISCONNECTED, false",
         "SELLER_DISCONNECTED, UNREACHABLE, false"
     })
-    void seller_and_payment_problems_have_separate_time_limits(StopReason first, StopReason next, boolean isNew) {
+    void deadline_restarts_when_refund_switches_between_seller_and_payment_problem(StopReason first, StopReason next, boolean isNew) {
         var wait = new Wait(first, Instant.EPOCH);
         Instant later = Instant.EPOCH.plusSeconds(1);
 
@@ -28,7 +28,7 @@ class WaitTest {
     }
 
     @Test
-    void unknown_refunds_at_provider_replace_missing_capture_as_reason_for_waiting() {
+    void refund_awaiting_capture_keeps_its_deadline_when_unknown_refunds_appear() {
         var wait = new Wait(StopReason.NOT_CAPTURED, Instant.EPOCH);
 
         assertThat(wait.afterCall(StopReason.REFUNDS_UNEXPLAINED, Instant.EPOCH.plusSeconds(1)))

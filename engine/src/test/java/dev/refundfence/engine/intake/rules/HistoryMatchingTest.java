@@ -56,13 +56,13 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void known_refund_is_matched_only_once() {
+    void two_imported_refunds_cannot_match_same_provider_refund() {
         assertThat(match(List.of(declaredAt(null), declaredAt(null)), listed("re_1", 0)))
                 .containsOnlyKeys(0);
     }
 
     @Test
-    void dated_refund_is_matched_before_undated_refund() {
+    void imported_refund_with_date_is_matched_before_one_without_date() {
         KnownRefund older = listed("re_1", 0);
         KnownRefund newer = listed("re_2", 30);
 
@@ -71,7 +71,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void amount_alone_does_not_match_refund_known_only_from_webhook() {
+    void imported_refund_is_not_matched_to_webhook_by_amount_alone() {
         assertThat(match(
                         List.of(declaredAt(null)),
                         new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, false, false)))
@@ -89,7 +89,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void failed_refund_does_not_match_past_refund_declared_by_caller() {
+    void imported_refund_is_not_matched_to_failed_provider_refund() {
         assertThat(match(
                         List.of(declaredAt(JUNE_3)),
                         new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true, false)))

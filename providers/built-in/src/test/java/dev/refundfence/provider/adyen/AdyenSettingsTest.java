@@ -29,7 +29,7 @@ class AdyenSettingsTest {
         "https://proxy.example, test, false",
         "http://127.0.0.1:9, live, false"
     })
-    void account_counts_as_test_only_if_url_and_mode_agree(String address, String mode, boolean isTest) {
+    void account_is_test_account_only_if_both_url_and_mode_say_test(String address, String mode, boolean isTest) {
         assertThat(adyen.isTest(settings(address, mode))).isEqualTo(isTest);
     }
 

@@ -91,7 +91,7 @@ class AdyenTest {
         "500, 905, configuration, false, unknown: http_500_905",
         "422, 999, other, false, unknown: http_422_999"
     })
-    void maps_error_responses_to_outcomes(int status, String code, String type, boolean isTransient, String expected)
+    void classifies_error_responses_as_declined_not_sent_or_unknown(int status, String code, String type, boolean isTransient, String expected)
             throws IOException {
         String body = "{\"errorCode\":\"%s\",\"errorType\":\"%s\"}".formatted(code, type);
         try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
@@ -120,7 +120,7 @@ class AdyenTest {
         The maximum period for this operation has expired | refund_window_expired | | false
         Modification in different currency than authorisation | refund_declined | DECLINE_UNCLEAR | false
         """)
-    void decline_by_webhook_keeps_its_reason(String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
+    void decline_reason_in_webhook_is_mapped_to_failure_code(String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
         SendRequest send = account.newSendRequest(PAYMENT, TEN);
         String body = adyen.signedEventJson(
                 "R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
@@ -169,7 +169,7 @@ class AdyenTest {
         "AUTHORISATION, false, uncollected",
         "AUTHORISATION, true, ignored"
     })
-    void maps_webhook_events_to_outcomes(String code, String success, String expected) {
+    void maps_each_webhook_event_code_to_refund_or_dispute_status(String code, String success, String expected) {
         String meaning = switch (hear(item("order-1", code, success)).getFirst()) {
             case Authentic(ProviderEvent event) ->
                 event.refund() == null ? "kept" : "refund " + event.refund().status();
@@ -191,7 +191,7 @@ class AdyenTest {
         "PREARBITRATION_ISSUER_WITHDRAWN, Won, WON",
         "SECOND_CHARGEBACK, Won, LOST"
     })
-    void dispute_status_takes_precedence_over_event_type(String code, String word, Dispute.Status status) {
+    void dispute_status_field_in_webhook_overrides_its_event_code(String code, String word, Dispute.Status status) {
         String event =
                 item("", code, "true").replace("\"hmacSignature", "\"disputeStatus\":\"" + word + "\",\"hmacSignature");
 
@@ -238,7 +238,7 @@ class AdyenTest {
     }
 
     @Test
-    void one_forged_item_rejects_the_whole_webhook() {
+    void whole_webhook_is_rejected_if_one_item_has_invalid_signature() {
         String genuine = item("", "REFUND", "true");
         String wrapper = genuine.substring(genuine.indexOf('[') + 1, genuine.lastIndexOf(']'));
 
@@ -252,7 +252,7 @@ class AdyenTest {
     @ParameterizedTest
     @CsvSource({"hmacSignature\":\", hmacSignature\":\"x, does not match any", "hmacSignature, other, has no signature"
     })
-    void bad_signature_on_irrelevant_event_only_warns(String part, String changed, String cause) {
+    void irrelevant_webhook_with_invalid_signature_is_ignored_with_warning(String part, String changed, String cause) {
         assertThat(hear(item("", "REFUND", "true").replace(part, changed)).getFirst())
                 .isInstanceOfSatisfying(
                         Forged.class, forged -> assertThat(forged.why()).contains(cause, "webhook-secrets"));
@@ -263,7 +263,7 @@ class AdyenTest {
     }
 
     @Test
-    void ignores_unrelated_webhook_types_but_not_webhook_with_empty_items() {
+    void ignores_unrelated_webhook_types_but_not_malformed_refund_or_dispute_webhooks() {
         assertThat(hear("{\"type\":\"merchant.updated\",\"data\":{}}")).containsExactly(new Ignored());
         assertThat(event("{\"type\":\"balancePlatform.dispute.created\",\"data\":{}}")
                         .isUnreadable())

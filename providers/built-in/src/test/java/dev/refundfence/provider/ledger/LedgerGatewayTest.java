@@ -63,13 +63,13 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void request_bytes_are_deterministic() {
+    void refund_request_body_matches_expected_bytes() {
         assertThat(gateway(UNREACHABLE).render(sendRequest(null))).isEqualTo(REQUEST);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "debit-1", "/debit-1", "wallet-1/", "a/b/c", "wallet 1/debit-1"})
-    void rejects_payment_without_wallet_and_debit(String paymentId) {
+    void rejects_payment_id_not_in_wallet_slash_debit_format(String paymentId) {
         SendRequest send = new SendRequest(
                 LedgerSends.KEY, "ledger", PROVIDER_KEY, paymentId, new Money(1500, "TWD"), null, null, null);
 
@@ -97,7 +97,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void send_without_stored_request_throws() {
+    void sending_throws_if_request_body_was_not_stored_first() {
         assertThatThrownBy(() -> gateway(UNREACHABLE).send(sendRequest(null)))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("sent_request");
@@ -120,7 +120,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void empty_lookup_returns_not_found() throws IOException {
+    void lookup_reports_not_found_when_ledger_returns_404() throws IOException {
         try (RawServer server = new RawServer(answering(404, problem(404, "not_found")))) {
             assertThat(gateway(server.address())
                             .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
@@ -159,7 +159,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void error_page_after_execution_leaves_outcome_unknown() throws IOException {
+    void html_502_response_leaves_refund_outcome_unknown() throws IOException {
         assertThat(sent(answering(502, "<html>Bad Gateway</html>", "Content-Type: text/html")))
                 .isEqualTo(new Unknown("http_502"));
     }
@@ -180,7 +180,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void ledger_is_declared_safe_for_resends_and_reliable_for_lookups() {
+    void ledger_adapter_declares_that_resends_are_safe_and_lookups_reliable() {
         ProviderContract contract = LedgerContract.DEFAULT;
 
         assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_RESPONSE);
@@ -217,7 +217,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void lookup_by_id_finds_only_refunds() throws IOException {
+    void refund_lookup_by_id_ignores_debit_with_that_id() throws IOException {
         String id = PROVIDER_KEY.value();
         try (RawServer server = new RawServer(
                 RawServer.answering(200, LedgerSends.entry("OK", 1400)),
@@ -259,7 +259,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void reads_full_page_of_refunds_with_maximum_length_ids() throws IOException {
+    void can_parse_500_refunds_with_longest_ids_in_one_response() throws IOException {
         String longest = "x".repeat(128);
         String page = IntStream.range(0, 500)
                 .mapToObj(number -> LedgerSends.entry("OK", 1500)
@@ -275,7 +275,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void unreadable_refund_list_reports_reason() throws IOException {
+    void payment_lookup_reports_http_error_when_listing_refunds_fails() throws IOException {
         assertThat(readDebitWhoseListIs(RawServer.answering(502, "")).read())
                 .isEqualTo(
                         new PaymentRead.NoResponse(new NotSent("the payment's refunds could not be listed: http_502")));

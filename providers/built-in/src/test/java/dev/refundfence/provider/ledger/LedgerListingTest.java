@@ -34,7 +34,7 @@ class LedgerListingTest {
     private record Asked(ProviderResult response, List<String> requests) {}
 
     @Test
-    void lookup_stops_at_page_with_our_refund() throws IOException {
+    void lookup_stops_paging_once_it_finds_our_refund() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS), page("x2", ANOTHERS, entry("OK", 1500)), page(null));
 
         assertThat(asked.response().outcome()).isEqualTo(new Succeeded(PROVIDER_KEY.value()));
@@ -47,7 +47,7 @@ class LedgerListingTest {
     }
 
     @Test
-    void complete_list_without_our_refund_means_not_found() throws IOException {
+    void lookup_reports_not_found_if_no_page_contains_our_refund() throws IOException {
         Asked asked = lookUp(page("x1", ANOTHERS), page(null, ANOTHERS));
 
         assertThat(asked.response().outcome()).isInstanceOf(NotFound.class);
@@ -83,7 +83,7 @@ class LedgerListingTest {
     }
 
     @Test
-    void cursor_is_treated_as_opaque() throws IOException {
+    void pagination_cursor_is_url_encoded_in_next_request() throws IOException {
         Asked asked = lookUp(page("a b&limit=1", ANOTHERS), page(null));
 
         assertThat(asked.requests().get(1)).contains("limit=500&cursor=a+b%26limit%3D1 ");

@@ -70,7 +70,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void webhook_timestamp_is_upper_bound_for_refund_creation_time() {
+    void webhook_timestamp_is_used_as_latest_possible_refund_creation_time() {
         String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
                 .formatted(entry("OK", 1500));
 
@@ -96,14 +96,14 @@ class LedgerResponsesTest {
         "ALREADY_SETTLED, already_settled",
         "INSUFFICIENT_FUNDS, insufficient_funds"
     })
-    void ledger_rejection_maps_to_declined_on_send_and_failed_on_lookup(String status, String code) {
+    void ledger_rejection_is_reported_as_declined_when_sending_and_failed_when_looked_up(String status, String code) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Declined(code));
         assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
     }
 
     @ParameterizedTest
     @CsvSource({"FAILED, failed", "RETURNED, returned"})
-    void refund_fails_if_ledger_accepts_it_but_pays_nothing(String status, String code) {
+    void refund_is_failed_when_ledger_status_is_failed_or_returned(String status, String code) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
         assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
         assertThat(lookedUp(200, entry(status, 1500))).isEqualTo(new Mismatch("refunded_minor 1500"));
@@ -146,7 +146,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"op", "status", "tx_id", "account_id", "amount_minor", "currency", "refunded_minor"})
-    void response_with_missing_field_is_inconclusive(String field) {
+    void response_with_missing_field_leaves_refund_outcome_unknown(String field) {
         String body = entry("OK", 1500).replace("\"" + field + "\"", "\"x\"");
 
         assertThat(sent(200, body))
@@ -167,7 +167,7 @@ class LedgerResponsesTest {
                 "{\"status\":\"OK\",\"status\":\"OK\"}",
                 "{} {}"
             })
-    void unexpected_body_is_inconclusive(String body) {
+    void malformed_response_body_leaves_refund_outcome_unknown(String body) {
         assertThat(sent(200, body))
                 .extracting(ProviderOutcome::text)
                 .asString()
@@ -180,7 +180,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1500\"", "1500.0", "15e2", "null", "99999999999999999999", "true"})
-    void non_integer_amount_is_inconclusive(String amount) {
+    void non_integer_amount_in_response_leaves_refund_outcome_unknown(String amount) {
         String body = entry("OK", 1500).replace("\"refunded_minor\":1500", "\"refunded_minor\":" + amount);
 
         assertThat(sent(200, body))
@@ -199,7 +199,7 @@ class LedgerResponsesTest {
                 "account_mismatch",
                 "currency_mismatch"
             })
-    void invalid_request_is_declined(String code) {
+    void refund_is_declined_when_ledger_returns_validation_error(String code) {
         assertThat(sent(422, problem(422, code))).isEqualTo(new Declined(code));
         assertThat(lookedUp(422, problem(422, code))).isEqualTo(new Unknown("http_422_" + code));
     }
@@ -229,14 +229,14 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void refund_is_not_found_only_if_ledger_error_code_says_so() {
+    void lookup_reports_not_found_only_for_404_with_ledgers_error_code() {
         assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by idempotency key"));
         assertThat(lookedUp(410, problem(410, "not_found"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(404, entry("OK", 1500))).isInstanceOf(Unknown.class);
     }
 
     @Test
-    void throttled_request_is_not_sent_and_has_retry_delay() {
+    void rate_limited_refund_is_reported_as_not_sent_with_retry_delay() {
         HttpResult answer = new Replied(429, Map.of("retry-after", "7"), problem(429, "rate_limited"));
 
         assertThat(LedgerResponses.sendResult(sendRequest(null), answer).outcome())
@@ -293,7 +293,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void long_status_is_truncated() {
+    void overlong_status_in_response_is_truncated_before_storing() {
         String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
         ProviderResult response = LedgerResponses.sendResult(sendRequest(null), answered(200, body));
 

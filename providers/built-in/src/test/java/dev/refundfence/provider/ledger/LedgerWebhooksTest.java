@@ -85,7 +85,7 @@ class LedgerWebhooksTest {
     }
 
     @Test
-    void webhook_gives_same_outcome_as_lookup_and_includes_idempotency_key() {
+    void webhook_is_parsed_into_refund_outcome_and_idempotency_key() {
         ProviderEvent event = event(body("OK", 1500, 1500));
         assertThat(event.id()).isEqualTo("event-1");
         assertThat(event.refundRef().providerKey()).isEqualTo(ID);
@@ -105,7 +105,7 @@ class LedgerWebhooksTest {
                 "{\"type\":\"wallet.opened\",\"data\":{}}",
                 "no JSON"
             })
-    void correctly_signed_but_unreadable_webhook_is_stored_without_outcome(String text) {
+    void signed_but_unparseable_webhook_is_accepted_with_unknown_outcome(String text) {
         ProviderEvent event = event(text);
         assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
         assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Unknown("unreadable_event"));

@@ -41,7 +41,7 @@ class MollieDeclinesTest {
     }
 
     @Test
-    void long_reason_is_truncated() {
+    void overlong_decline_message_is_truncated() {
         assertThat(rejection("x".repeat(5_000)).response().reason()).hasSize(Response.MAX_REASON_LENGTH);
     }
 

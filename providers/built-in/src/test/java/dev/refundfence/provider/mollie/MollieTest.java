@@ -134,7 +134,7 @@ class MollieTest {
     }
 
     @Test
-    void detects_dashboard_refund_that_is_missing_from_refund_list() {
+    void refunded_total_reveals_dashboard_refund_that_mollie_does_not_list_yet() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.emptyNextRefundLists("tr_1", 1);
         SendRequest send = account.newSendRequest("tr_1", TEN);
@@ -190,7 +190,7 @@ class MollieTest {
     }
 
     @Test
-    void refund_list_is_incomplete_if_dashboard_refund_arrives_during_listing() {
+    void refund_list_is_marked_incomplete_if_dashboard_refund_arrives_while_listing() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.onceBeforeNextResponse("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
@@ -198,7 +198,7 @@ class MollieTest {
     }
 
     @Test
-    void lookup_searches_refunds_of_payment_then_refunds_of_whole_account() {
+    void lookup_searches_whole_account_if_refund_is_not_on_expected_payment() {
         mollie.capture("tr_2", 100_000, "EUR");
         mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
@@ -212,7 +212,7 @@ class MollieTest {
     }
 
     @Test
-    void payment_lookup_is_inconclusive_if_chargeback_changes_meanwhile() {
+    void payment_lookup_is_inconclusive_if_chargeback_is_reversed_during_it() {
         mollie.dispute("tr_1", "received");
         mollie.onceBeforeNextResponse("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
@@ -260,7 +260,7 @@ class MollieTest {
     }
 
     @Test
-    void classic_webhook_is_ignored_with_helpful_warning() {
+    void mollies_legacy_webhook_format_is_ignored_with_warning() {
         assertThat(account.readWebhook(Map.of(), "id=tr_1"))
                 .singleElement()
                 .isInstanceOfSatisfying(

@@ -90,7 +90,7 @@ class PayPalTest {
     }
 
     @Test
-    void token_refresh_neither_blocks_sends_nor_pauses_provider() {
+    void refund_is_not_sent_until_expired_access_token_is_refreshed() {
         assertThat(send(send)).isEqualTo(new NotSent("no_access_token"));
         paypal.advanceClock(Duration.ofHours(10));
         assertThat(send(send)).isEqualTo(new NotSent("access_token_rejected"));
@@ -102,7 +102,7 @@ class PayPalTest {
     }
 
     @Test
-    void refund_does_not_fail_when_paypal_reports_duplicate_invoice_id() {
+    void duplicate_invoice_id_error_leaves_refund_outcome_unknown() {
         account.readPayment(send);
         send(send);
         paypal.forgetIdempotencyKeys();
@@ -129,7 +129,7 @@ class PayPalTest {
         "422, REFUND_AMOUNT_EXCEEDED DUPLICATE_INVOICE_ID, unknown",
         "500, REFUND_AMOUNT_EXCEEDED, unknown"
     })
-    void maps_error_responses_to_outcomes(int status, String issues, String expected) {
+    void classifies_error_responses_as_final_recoverable_or_unknown(int status, String issues, String expected) {
         String body = "{\"name\":\"X\",\"details\":[{\"issue\":\"" + issues.replace(" ", "\"},{\"issue\":\"") + "\"}]}";
 
         ProviderResult result = PayPalResponses.sendResult(send, new Replied(status, Map.of(), body));
@@ -164,7 +164,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @CsvSource({"OPEN, OPEN", "RESOLVED_BUYER_FAVOUR, LOST", "RESOLVED_SELLER_FAVOUR, WON", "ACCEPTED, LOST"})
-    void dispute_webhook_only_causes_payment_to_be_fetched(String word, Dispute.Status status) {
+    void dispute_status_is_fetched_from_paypal_instead_of_read_from_webhook(String word, Dispute.Status status) {
         paypal.dispute(CAPTURE, word);
 
         assertThat(hear(Map.of()))
@@ -210,7 +210,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"message\":\"x\"}", "{\"items\":[],\"links\":[{\"rel\":\"next\"}]}", "[]"})
-    void incomplete_dispute_list_is_inconclusive(String list) throws IOException {
+    void payment_lookup_is_inconclusive_if_dispute_list_is_incomplete(String list) throws IOException {
         assertThat(readScripted("\"COMPLETED\"", list, "").read()).isInstanceOf(PaymentRead.NoResponse.class);
     }
 
@@ -232,7 +232,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESOLVED_WITH_PAYOUT", "NONE", "SOMETHING_NEW"})
-    void unclear_dispute_outcome_is_left_to_operators(String outcome) {
+    void payment_is_reported_unverified_if_dispute_outcome_is_unclear(String outcome) {
         paypal.dispute(CAPTURE, outcome);
 
         assertThat(shown().coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
@@ -268,7 +268,7 @@ class PayPalTest {
     }
 
     @Test
-    void accepts_paypal_certificate_without_chain() throws IOException {
+    void webhook_certificate_needs_no_chain_but_must_have_expected_name() throws IOException {
         paypal.refundInDashboard(CAPTURE, 1_000);
         assertThat(hear(Map.of())).hasOnlyElementsOfType(Authentic.class);
 
@@ -325,7 +325,7 @@ class PayPalTest {
     /** The payment has three refunds, R…0 to R…2. Each one's total leaves out the later ones. */
     @ParameterizedTest
     @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
-    void known_refunds_must_add_up_to_total_when_order_is_missing(String known, RefundCoverage verdict) {
+    void payment_without_order_is_verified_only_if_known_refunds_match_total(String known, RefundCoverage verdict) {
         paypal.captureSubscriptionPayment(CAPTURE, 10_000, "EUR");
         List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundInDashboard(CAPTURE, minor));
 
@@ -333,7 +333,7 @@ class PayPalTest {
     }
 
     @Test
-    void outdated_paypal_order_is_not_trusted_to_list_all_refunds() throws IOException {
+    void refund_list_is_marked_incomplete_if_paypal_order_omits_refunds() throws IOException {
         String capture = """
             {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"100.00"},\
             "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE);
@@ -381,7 +381,7 @@ class PayPalTest {
     }
 
     @Test
-    void irrelevant_event_is_ignored_when_certificate_is_unavailable() throws IOException {
+    void irrelevant_webhook_is_ignored_even_if_signing_certificate_is_unavailable() throws IOException {
         String event = "{\"event_type\":\"CHECKOUT.ORDER.APPROVED\"}";
         try (var server = new RawServer(answering(503, ""))) {
             account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());

@@ -79,7 +79,7 @@ class DestinationChargeTest {
 
     @ParameterizedTest
     @CsvSource({"true, ''", "'', no", "yes, true"})
-    void requires_both_transfer_and_fee_settings(String transfer, String fee) {
+    void transfer_reversal_and_fee_refund_settings_must_both_be_valid_booleans(String transfer, String fee) {
         assertThat(new StripeProvider().validate(account(transfer, fee).settings()))
                 .singleElement()
                 .asString()

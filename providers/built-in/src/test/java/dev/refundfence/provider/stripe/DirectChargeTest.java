@@ -46,7 +46,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void all_requests_use_seller_account() throws Exception {
+    void refunds_and_lookups_are_made_on_sellers_connected_account() throws Exception {
         SendRequest send = rendered(account, "pi_fee", SELLER);
 
         var paid = (Succeeded) gateway.send(send).outcome();
@@ -76,7 +76,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void idempotency_key_and_stored_request_are_specific_to_seller_account() {
+    void request_stored_for_one_seller_account_is_invalid_for_another() {
         SendRequest right = rendered(account, "pi_fee", SELLER);
         SendRequest wrong = copy(right, "acct_other", null, null);
         gateway.send(copy(wrong, "acct_other", null, gateway.render(wrong)));
@@ -131,7 +131,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void connect_webhooks_use_their_own_secret() {
+    void connected_account_webhook_is_verified_with_separate_signing_secret() {
         stripe.refundInDashboard("pi_fee", 100);
         Webhook webhook = stripe.signedWebhook(stripe.events().getFirst());
         var both = new StripeWebhooks(

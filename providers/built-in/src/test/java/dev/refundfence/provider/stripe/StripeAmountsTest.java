@@ -41,7 +41,7 @@ class StripeAmountsTest {
     }
 
     @Test
-    void unrepresentable_amount_is_never_rounded() {
+    void amount_that_does_not_fit_currency_is_rejected_instead_of_rounded() {
         assertThatIllegalArgumentException().isThrownBy(() -> StripeAmounts.toWire(new Money(50_050, "MGA")));
         assertThat(StripeAmounts.fromWire(279_050, "isk")).isNull();
         assertThat(StripeAmounts.fromWire(100, "no currency")).isNull();

@@ -64,7 +64,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void form_parameters_match_stripe_library() {
+    void our_request_parameters_match_those_of_official_stripe_library() {
         SendRequest send = sendRequest(null);
         RefundCreateParams library = RefundCreateParams.builder()
                 .setPaymentIntent(send.providerPaymentId())
@@ -91,7 +91,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void resend_uses_stored_bytes_and_api_version() throws IOException {
+    void resend_uses_original_request_body_and_api_version() throws IOException {
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
             gateway(server.address()).send(sendRequest("Stripe-Version: 2020-08-27\n\nas=it&was=then"));
 
@@ -116,7 +116,7 @@ class StripeGatewayTest {
 
     /** Shows why we do not use the library's HTTP client: even with retries off, it sends this request twice. */
     @Test
-    void stripe_library_retries_with_default_client() throws IOException {
+    void official_stripe_library_sends_request_twice_even_with_retries_disabled() throws IOException {
         try (RawServer server = new RawServer(closingWithoutResponse())) {
             StripeClient alone = StripeClient.builder()
                     .setMaxNetworkRetries(0)
@@ -157,7 +157,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void reads_page_of_refunds_with_maximum_size_metadata() throws IOException {
+    void lookup_handles_page_of_100_refunds_with_largest_possible_metadata() throws IOException {
         String labels = IntStream.range(0, 48)
                 .mapToObj(n -> "\"%040d\":\"%s\",".formatted(n, "v".repeat(500)))
                 .collect(Collectors.joining());
@@ -194,7 +194,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void reads_full_page_of_hundred_refunds() throws IOException {
+    void lookup_finds_our_refund_at_end_of_full_page() throws IOException {
         String other = refund("succeeded").replace(PROVIDER_KEY.value(), "anothers" + "x".repeat(400));
         String[] refunds = new String[100];
         java.util.Arrays.fill(refunds, other);
@@ -217,7 +217,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void stored_request_may_differ_only_in_api_version() {
+    void stored_request_is_invalid_if_anything_but_api_version_changed() {
         ProviderGateway stripe = gateway(UNREACHABLE);
         String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
 
@@ -246,7 +246,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void refund_is_not_found_only_if_stripe_itself_says_so() throws IOException {
+    void lookup_reports_not_found_only_for_stripes_resource_missing_error() throws IOException {
         try (RawServer server = new RawServer(
                 answering(200, refund("requires_action")),
                 answering(200, refund("succeeded")),

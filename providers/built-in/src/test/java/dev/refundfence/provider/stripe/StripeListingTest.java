@@ -60,13 +60,13 @@ class StripeListingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1699990000\"", "-1", "1e300", "99999999999999999999", "253402300800", "null"})
-    void refund_with_invalid_creation_time_could_still_be_ours(String created) {
+    void lookup_is_ambiguous_if_equal_refund_has_invalid_creation_time(String created) {
         assertThat(read(page(false, BY_HAND.replace("1700000000", created))).outcome())
                 .isEqualTo(new Ambiguous(List.of("re_3")));
     }
 
     @Test
-    void complete_list_without_our_refund_means_not_found() {
+    void lookup_reports_not_found_if_no_page_contains_our_refund() {
         assertThat(read(page(false)).outcome()).isInstanceOf(NotFound.class);
         assertThat(read(page(true, ANOTHERS), page(false, ANOTHERS)).outcome()).isInstanceOf(NotFound.class);
     }
@@ -85,7 +85,7 @@ class StripeListingTest {
                 "{\"object\":\"list\",\"data\":[],\"has_more\":true}",
                 "{\"data\":[],\"has_more\":false}"
             })
-    void unreadable_page_is_inconclusive(String broken) {
+    void lookup_is_inconclusive_if_refund_list_is_malformed(String broken) {
         assertThat(read(broken).outcome())
                 .extracting(ProviderOutcome::text)
                 .asString()

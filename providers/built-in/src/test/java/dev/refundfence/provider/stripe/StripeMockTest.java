@@ -88,7 +88,7 @@ class StripeMockTest {
     }
 
     @Test
-    void reads_payment() {
+    void parses_payment_returned_by_stripe_mock_server() {
         assertThat(gateway.readPayment(StripeSends.query(new Money(1500, "USD"), 0L))
                         .read())
                 .isInstanceOf(PaymentRead.Described.class);

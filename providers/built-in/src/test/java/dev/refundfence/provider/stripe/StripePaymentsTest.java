@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StripePaymentsTest extends ScriptedPayment {
 
     @Test
-    void charge_created_by_platform_transfer_is_unsupported() {
+    void charge_created_by_transfer_from_platform_is_reported_as_not_refundable() {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"succeeded","source_transfer":"tr_1","currency":"eur",\
             "amount":9000,"amount_captured":9000,"amount_refunded":0,"disputed":false}""";
@@ -48,7 +48,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "succeeded, false, true, ENDED, 0",
         "succeeded, true, false, DONE, 9000"
     })
-    void captured_amount_counts_only_if_charge_status_confirms_capture(
+    void charge_status_determines_whether_capture_is_awaited_done_or_abandoned(
             String status, boolean captured, boolean refunded, Capture capture, long minor) throws Exception {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"%s","captured":%s,"refunded":%s,"amount":9000,\
@@ -73,7 +73,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"0, false", "500, true", "500, false"})
-    void refund_list_is_incomplete_if_refunded_total_grows_during_listing(long known, boolean oursCameBack) {
+    void refund_list_is_marked_incomplete_if_refunded_total_grows_while_listing(long known, boolean oursCameBack) {
         String list = oursCameBack
                 ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))
                 : page(false, byHand("500"));
@@ -86,7 +86,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 1"})
-    void refund_list_is_not_trusted_if_listed_refund_fails_meanwhile(boolean newOneIsListed, int reported) {
+    void refund_list_is_marked_incomplete_if_refund_fails_while_listing(boolean newOneIsListed, int reported) {
         String intent = intent(9000, 500, false);
         String cameBack = byHand("500").replace("succeeded", "failed");
         String later = newOneIsListed ? page(false, byHand("300"), cameBack) : page(false, cameBack);
@@ -109,7 +109,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refund_list_is_not_trusted_if_it_omits_known_refund() {
+    void refund_list_is_marked_incomplete_if_it_omits_known_refund() {
         assertThat(shown(read(500, intent(9000, 0, false), page(false))).coverage())
                 .isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(shown(read(500, intent(25000, 16000, false), page(false, byHand("16000"))))
@@ -118,7 +118,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void partial_refund_list_is_enough_if_stripe_total_matches_ours() {
+    void truncated_refund_list_is_accepted_if_stripes_refunded_total_matches_ours() {
         String[] responses = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
 
         assertThat(shown(read(900, responses)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
@@ -126,14 +126,14 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_payment_without_refunds_takes_one_request() {
+    void fetching_payment_without_refunds_takes_one_http_request() {
         assertThat(read(0, intent(9000, 0, false)).read())
                 .isEqualTo(new Described(new Money(9000, "EUR"), null, false, RefundCoverage.EXPLAINED));
         assertThat(asked).containsExactly("/v1/payment_intents/pi_1?expand%5B%5D=latest_charge");
     }
 
     @Test
-    void failed_refund_is_found_when_stripe_unexpectedly_shows_nothing_refunded() {
+    void refunds_are_listed_if_stripe_shows_nothing_refunded_despite_our_refund() {
         String intent = intent(9000, 0, false);
 
         assertThat(read(1500, intent, page(false, StripeSends.failed("declined")))
@@ -159,7 +159,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void a_payment_without_a_charge_has_captured_nothing() {
+    void payment_intent_without_charge_has_zero_captured_amount() {
         String unpaid = "{\"id\":\"pi_1\",\"amount_received\":0,\"currency\":\"eur\",\"latest_charge\":null}";
 
         assertThat(shown(read(0, unpaid)).captured()).isEqualTo(new Money(0, "EUR"));
@@ -193,7 +193,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void result_is_ambiguous_when_uncaptured_remainder_equals_our_refund_amount() {
+    void payment_is_reported_unverified_if_uncaptured_amount_equals_our_refund() {
         long amount = StripeSends.sendRequest(null).amount().minor();
 
         PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
@@ -224,7 +224,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void lookup_by_id_does_not_treat_uncaptured_remainder_as_refund() {
+    void lookup_does_not_mistake_release_of_uncaptured_amount_for_refund() {
         String large = "{\"balance_transaction\":\"txn_1\"," + byHand("16000").substring(1);
 
         assertThat(found(large, intent(25000, 16000, false))).isNull();
@@ -261,7 +261,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void payment_is_fetched_when_refund_lookup_finds_dispute() {
+    void refund_lookup_requests_check_of_payment_if_it_is_disputed() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(9000, 5, true)));
 
@@ -270,7 +270,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void stripe_refund_counts_unless_it_is_clearly_an_uncaptured_remainder() {
+    void stripe_refund_is_treated_as_real_unless_it_clearly_releases_uncaptured_funds() {
         String rest = byHand("1000");
         String intent = intent(10000, 1005, false);
         String pending = rest.replace("succeeded", "pending");
@@ -305,7 +305,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void rechecking_payment_lists_its_refunds_without_triggering_another_recheck() {
+    void refunds_listed_while_fetching_payment_do_not_trigger_another_fetch() {
         String failed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
@@ -317,7 +317,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refunds_are_listed_when_total_could_be_an_uncaptured_remainder() {
+    void refunds_are_listed_if_refunded_total_equals_uncaptured_amount() {
         PaymentResult result =
                 read(1500, intent(10500, 1500, false), page(false, StripeSends.failed("lost_card"), byHand("1500")));
 
@@ -325,7 +325,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void ambiguous_partial_capture_blocks_manual_payout_but_not_stripe_refund() {
+    void refund_equal_to_uncaptured_amount_blocks_manual_payout_but_not_stripe_refund() {
         String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
         var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
 

@@ -20,7 +20,7 @@ class StripeReadsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
-    void incomplete_response_is_inconclusive(String text, String replacement) {
+    void refund_is_not_sent_if_payment_response_lacks_required_field(String text, String replacement) {
         assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
                 .extracting(NotSent::why)
                 .asString()

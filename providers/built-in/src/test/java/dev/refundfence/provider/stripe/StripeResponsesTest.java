@@ -42,7 +42,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void maps_each_refund_status_to_outcome() {
+    void maps_stripe_refund_status_to_succeeded_pending_failed_or_unknown() {
         assertThat(sent(200, refund("succeeded"))).isEqualTo(new Succeeded("re_1"));
         assertThat(sent(200, refund("pending"))).isEqualTo(new Pending("re_1", "pending"));
         assertThat(sent(200, refund("requires_action")))
@@ -82,7 +82,7 @@ class StripeResponsesTest {
         "400, charge_not_refundable, No., false",
         "503, charge_already_refunded, No., false"
     })
-    void some_declines_trigger_check_for_dashboard_refunds_and_chargebacks(
+    void already_refunded_or_disputed_decline_triggers_check_of_payment(
             int status, String code, String message, boolean hint) {
         String body = error("invalid_request_error", code, "").replace("private", message);
 
@@ -122,7 +122,7 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"object", "id", "amount"})
-    void parse_error_includes_field_but_not_value(String field) {
+    void parse_error_names_invalid_field_without_revealing_its_value(String field) {
         assertThat(sent(
                         200,
                         Json.parse(refund("pending")).with(field, "Ann Miller").toJson()))
@@ -199,7 +199,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void a_request_rejected_before_processing_was_not_sent() {
+    void refund_is_reported_as_not_sent_after_401_or_429() {
         Replied limited =
                 new Replied(429, Map.of("retry-after", "7"), error("invalid_request_error", "rate_limit", ""));
 
@@ -228,7 +228,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void rejects_id_that_cannot_be_stored() {
+    void refund_id_over_255_characters_leaves_outcome_unknown() {
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(255))))
                 .isInstanceOf(Succeeded.class);
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(256))))
@@ -281,7 +281,7 @@ class StripeResponsesTest {
         "400, param, amount, amount_declined, DECLINE_UNCLEAR",
         "400, code, charge_not_captured, charge_not_captured, NOT_CAPTURED"
     })
-    void decline_code_comes_from_stripe_code_or_message(
+    void decline_reason_is_derived_from_stripes_error_code_or_message(
             int status, String field, String value, String code, ReviewReason review) {
         String body = "{\"error\":{\"type\":\"invalid_request_error\",\"" + field + "\":\"" + value + "\"}}";
         assertThat(sent(status, body)).isEqualTo(new Declined(code, review, false));
@@ -290,13 +290,13 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"charge_disputed", "refund_disputed_payment"})
-    void decline_due_to_dispute_is_not_final(String code) {
+    void refund_declined_because_of_dispute_is_not_failed_permanently(String code) {
         assertThat(sent(400, error("invalid_request_error", code, "charge")))
                 .isEqualTo(new Declined(code, ReviewReason.PAYMENT_DISPUTED, false));
     }
 
     @Test
-    void failure_due_to_dispute_is_not_final() {
+    void refund_that_failed_because_of_dispute_is_flagged_for_review() {
         assertThat(lookedUp(200, StripeSends.failed("charge_for_pending_refund_disputed")))
                 .hasFieldOrPropertyWithValue("reviewReason", ReviewReason.PAYMENT_DISPUTED);
     }

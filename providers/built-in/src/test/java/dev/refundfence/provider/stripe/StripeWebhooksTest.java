@@ -105,7 +105,7 @@ class StripeWebhooksTest {
         "v1.charge.dispute.closed, dp_1, true",
         "v1.refund.failed, re_1, false"
     })
-    void minimal_webhook_without_refund_id_is_stored_in_full(String type, String object, boolean isStoredWhole) {
+    void thin_event_without_refund_id_is_stored_with_its_full_body(String type, String object, boolean isStoredWhole) {
         String thin = "{\"id\":\"evt_1\",\"type\":\"%s\",\"related_object\":{\"id\":\"%s\"}}".formatted(type, object);
 
         assertThat(event(thin).response().payload().equals(thin)).isEqualTo(isStoredWhole);
@@ -119,7 +119,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"refund.created", "refund.updated", "refund.failed", "charge.refund.updated"})
-    void refund_webhook_gives_same_outcome_as_lookup(String type) {
+    void refund_webhook_is_parsed_into_refund_id_and_outcome(String type) {
         ProviderEvent event = event(body(type, refund("succeeded")));
 
         assertThat(event.id()).isEqualTo("evt_1");
@@ -148,7 +148,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void webhook_for_refunded_charge_identifies_its_newest_refund() {
+    void charge_refunded_webhook_yields_id_of_newest_refund() {
         String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
 
         assertThat(event(body("charge.refunded", charge)).refundRef().providerRefundId())
@@ -164,7 +164,7 @@ class StripeWebhooksTest {
         "charge.refunded, 25000, 500, 0",
         "charge.captured, 25000, 0,"
     })
-    void charge_webhook_gives_refunded_total_unless_charge_was_partially_captured(
+    void refunded_total_in_webhook_is_ignored_for_partially_captured_charge(
             String type, long authorised, long refunded, Long total) {
         assertThat(StripeEvents.read("acct_1/test", body(type, charge(authorised, refunded, ""))))
                 .isEqualTo(
@@ -197,7 +197,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"x\":1", "\"status\":null", "\"status\":\"cancelled\"", "\"status\":\"paid\""})
-    void refund_with_legacy_status_is_recorded_with_status_unknown(String status) {
+    void refund_webhook_with_missing_or_unrecognized_status_yields_unknown_status(String status) {
         String old = refund("old").replace("\"status\":\"old\"", status);
 
         assertThat(event(body("charge.refund.updated", old)).refund())
@@ -221,7 +221,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void dashboard_refund_is_identified_only_by_its_stripe_id() {
+    void webhook_for_dashboard_refund_yields_stripe_id_but_no_idempotency_key() {
         String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
 
         assertThat(event(body("refund.created", byHand)).refundRef())
@@ -231,7 +231,7 @@ class StripeWebhooksTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "[]", "no JSON", "{\"id\":\"evt_1\"}", "{\"data\":{\"object\":{\"object\":\"refund\"}}}"})
-    void correctly_signed_but_unreadable_webhook_is_stored_without_outcome(String text) {
+    void signed_but_unparseable_webhook_is_accepted_with_unknown_outcome(String text) {
         ProviderEvent event = event(text);
 
         assertThat(event.id()).isNotEmpty();
@@ -240,7 +240,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void an_unreadable_event_is_stored_without_the_callers_metadata() {
+    void unparseable_webhook_is_stored_with_callers_metadata_removed() {
         String refund = "{\"novel\":1,\"metadata\":{\"guest\":\"Miller\",\"provider_key\":\"ours\"}}";
 
         assertThat(event(body("refund.updated", refund)).response().payload())
@@ -283,7 +283,7 @@ class StripeWebhooksTest {
         "warning_under_review,,",
         "warning_closed,,"
     })
-    void dispute_webhook_includes_charge_and_intent_but_inquiries_are_ignored(
+    void dispute_webhooks_are_parsed_but_inquiry_webhooks_are_ignored(
             String word, String kind, Dispute.Status status) {
         String event = """
                 {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
@@ -326,7 +326,7 @@ class StripeWebhooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-5", "1.5", "\"7\"", "99999999999999999999"})
-    void invalid_dispute_amount_is_omitted(String amount) {
+    void dispute_webhook_with_invalid_amount_is_parsed_without_amount(String amount) {
         String dispute = "{\"id\":\"dp_1\",\"charge\":\"ch_1\",\"status\":\"lost\",\"currency\":\"eur\",\"amount\":"
                 + amount + "}";
         assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.closed", dispute)))

@@ -175,7 +175,7 @@ class SingleAttemptHttpClientTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", "HTTP/1.1 20", "what is this\r\n\r\n"})
-    void partial_response_counts_as_no_response(String half) throws Exception {
+    void truncated_response_is_reported_as_lost_connection(String half) throws Exception {
         try (RawServer server = new RawServer(closingAfter(half))) {
             assertThat(call(client(LONG, LONG), server.address(), "POST")).isEqualTo(new NoResponse("connection_lost"));
             assertThat(server.requests()).hasSize(1);
