@@ -17,6 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Counts the rows that MySQL reads, for any purpose, while many due refunds of one payment are sent to Stripe. */
 @EndToEndTest
 @Tag("long")
+@Tag("batches")
 class DrainCostIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final FakeStripe STRIPE = SharedStack.STRIPE;

@@ -24,9 +24,8 @@ record CaseRules(PaymentBooks books) {
         for (Refund refund : books.loadedRefunds()) {
             CaseReason reason = closedRefundMismatch(refund);
             if (reason != null && reason != CaseReason.PAID_TWICE) {
-                // A stored digest is computed from this string. Changing how any part prints reopens accepted cases.
-                String fingerprint = refund.state() + " " + refund.recordedPayout() + " " + payoutsFingerprint(refund)
-                        + reversalsFingerprint();
+                // A stored digest is computed from this string, so changing its format reopens accepted cases.
+                String fingerprint = stateFingerprint(refund) + payoutsFingerprint(refund) + reversalsFingerprint();
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), fingerprint));
             }
         }
@@ -58,6 +57,11 @@ record CaseRules(PaymentBooks books) {
                 .max(Comparator.comparingLong(Refund::id))
                 .ifPresent(newest -> cases.add(paidTwiceCase(newest)));
         return cases;
+    }
+
+    private static String stateFingerprint(Refund refund) {
+        RecordedPayout payout = refund.recordedPayout();
+        return refund.state() + (payout == null ? "" : " " + payout.providerRefundId() + " " + payout.moved());
     }
 
     /**
@@ -103,7 +107,6 @@ record CaseRules(PaymentBooks books) {
 
     /** Builds the payment's only {@code paid_twice} case. If operators accept it, any further money that we did not send reopens it. */
     private Case paidTwiceCase(Refund refund) {
-
         List<Outflow> payouts = Stream.concat(
                         confirmedOutflowsOf(refund).stream(), books.duplicateRule().notPaidByUs(refund).stream())
                 .toList();
@@ -157,7 +160,6 @@ record CaseRules(PaymentBooks books) {
      * payment always covers the refund.
      */
     private boolean isStillPaidByExternalMoney(Refund refund) {
-
         if (refund.state() != RefundState.PAID_ANOTHER_WAY) {
             return false;
         }
