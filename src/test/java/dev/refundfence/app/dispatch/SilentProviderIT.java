@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One application process with two providers, one of which never responses. */
+/** One application process with two providers, one of which never responds. */
 @Tag("service")
 @Tag("long")
 @Tag("providers")

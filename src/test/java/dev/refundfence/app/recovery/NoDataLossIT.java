@@ -9,6 +9,7 @@ import dev.refundfence.services.Instance;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.TemporalServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -89,10 +90,13 @@ class NoDataLossIT {
         installation.requestAtEachProvider(PARTIAL);
         installation.awaitChecks(40);
         instance.stop();
-        assertThatThrownBy(instance::start).hasMessageContaining("Temporal");
+        instance.launch();
+        installation.await(
+                "the startup to wait for Temporal",
+                () -> Files.readString(instance.log()).contains("waiting for Temporal. "));
 
         servers.temporal().restart();
-        instance.start();
+        instance.awaitReady();
 
         installation.assertAllPaidOnceWithoutReview("a restart while Temporal is down");
     }

@@ -12,7 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Receives every pause point that a refund reaches in an {@link ObservedApplication}, and responses how the thread continues. */
+/** Receives every pause point that a refund reaches in an {@link ObservedApplication}, and decides how the thread continues. */
 public final class PausePointServer implements AutoCloseable {
 
     /** A thread that waits at a pause point for the response {@code go} or {@code throw}. */
