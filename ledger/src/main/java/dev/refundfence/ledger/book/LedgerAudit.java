@@ -31,6 +31,9 @@ public final class LedgerAudit {
     private static final WalletTx SETTLEMENT = WALLET_TX.as("settlement");
     private static final String OK = Status.OK.name();
 
+    // With outdated table statistics, MySQL ignores this index and scans all of the caller's entries for each debit.
+    private static final String BY_DEBIT = "ix_wallet_tx_refunds_of_a_debit";
+
     // How much an entry changed its wallet's balance, without sign: a debit's amount_minor, or a refund's
     // refunded_minor. The latter is 0 if the refund arrived before its debit and so only cancelled that debit.
     private static final Field<Long> MOVED_AMOUNT =
@@ -89,7 +92,7 @@ public final class LedgerAudit {
         Field<BigDecimal> recomputed = coalesce(sum(summed), inline(BigDecimal.ZERO));
         return sql.select(DEBIT.CALLER, DEBIT.TX_ID, stored, recomputed)
                 .from(DEBIT)
-                .leftJoin(REFUND)
+                .leftJoin(REFUND.forceIndex(BY_DEBIT))
                 .on(references(REFUND, DEBIT), REFUND.OP.eq(Op.REFUND.name()), refundFilter)
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
                 .groupBy(DEBIT.CALLER, DEBIT.TX_ID, stored)
@@ -103,7 +106,7 @@ public final class LedgerAudit {
         Field<Integer> expected = when(DEBIT.SETTLED_AT.isNull(), 0).otherwise(1);
         return sql.select(DEBIT.CALLER, DEBIT.TX_ID, expected, settlementCount)
                 .from(DEBIT)
-                .leftJoin(SETTLEMENT)
+                .leftJoin(SETTLEMENT.forceIndex(BY_DEBIT))
                 .on(references(SETTLEMENT, DEBIT), SETTLEMENT.OP.eq(Op.SETTLEMENT.name()), SETTLEMENT.STATUS.eq(OK))
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
                 .groupBy(DEBIT.CALLER, DEBIT.TX_ID, DEBIT.SETTLED_AT)
