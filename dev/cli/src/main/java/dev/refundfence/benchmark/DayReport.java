@@ -79,7 +79,8 @@ record DayReport(
                 + row("**needed review**", "0", "" + money.reviewsAndCases())
                 + String.format(
                         Locale.ROOT,
-                        "%nStripe's limit: %d requests a second for each endpoint, of which the sale leaves %.0f %%."
+                        "%nStripe's limit: %d requests a second for each endpoint."
+                                + " During the shop's sale, refunds can use %.0f %% of it."
                                 + " Our configured limit: %d.%nRequests during the check: %s. During the refunds: %s.",
                         endpointLimit,
                         100 * SHARE_LEFT,
