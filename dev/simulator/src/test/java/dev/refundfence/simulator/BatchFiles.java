@@ -516,7 +516,9 @@ final class BatchFiles {
     private void reject(File file, FileLine line, LineResult result) {
         truth.say("  %s is rejected: %s.".formatted(result.key(), result.code()));
         line.isRejected = true;
-        if (RejectionCode.PAYMENT_UNKNOWN.word().equals(result.code())) {
+        // The product cannot fetch a disconnected seller's payment, and rejects the line with that explanation.
+        boolean sellerHasDisconnected = truth.events(line.payment()).contains("seller disconnected");
+        if (RejectionCode.PAYMENT_UNKNOWN.word().equals(result.code()) && !sellerHasDisconnected) {
             violations.inAnyTier("a line that brings its payment is rejected for an unknown payment", result.key());
         }
         if (truth.requests(other -> other.key.equals(result.key()) && other.acceptedAt > 0)

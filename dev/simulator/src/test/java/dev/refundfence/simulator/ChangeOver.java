@@ -221,6 +221,16 @@ final class ChangeOver {
         Request asked = requestUnder(payout.oldKey);
         payout.isHistory = asked == null;
         payout.request = asked == null ? truth.history(payout) : asked;
+        if (asked != null && truth.sentFor(asked).stream().anyMatch(ours -> describes(entry, ours))) {
+            violations.endWith(Exemption.UNVERIFIABLE_REGISTRATION);
+        }
+    }
+
+    /** Whether the entry fits our own refund under its key, so that the product cannot tell that the old system paid too. */
+    private static boolean describes(EarlierRefund entry, Payout ours) {
+        return entry.providerRefundId() == null
+                && !entry.wasPaidAnotherWay()
+                && Duration.between(entry.refundedAt(), ours.madeAt).compareTo(Duration.ofDays(3)) <= 0;
     }
 
     /** Whether its amount and date lead to this refund and to no other. */

@@ -81,7 +81,6 @@ final class EarlierRefundImporter {
     private final boolean hasNoRefundRequest;
 
     private EarlierRefundImporter(LockedPayment payment, DeclaredHistory history) {
-
         this.payment = payment;
         this.history = history;
         this.read = history.read();
@@ -131,13 +130,19 @@ final class EarlierRefundImporter {
                                 outflow.hasProviderRefundId(),
                                 outflow.amount(),
                                 outflow.lowersBalance(),
-                                outflow.createdNoLaterThan(),
+                                madeBy(outflow),
                                 books.entry(outflow).operationKey(),
                                 wasReadAtProvider || isTransfer || isDeclared(outflow),
                                 isTransfer));
             }
         }
         return known;
+    }
+
+    /** The provider's response to our own refund has no date, so use the time at which we recorded that refund. */
+    private static @Nullable Instant madeBy(Outflow outflow) {
+        boolean isSentByUs = outflow.paysRefundId() != null && !outflow.assigned() && !isDeclared(outflow);
+        return isSentByUs && outflow.createdNoLaterThan() == null ? outflow.countedAt() : outflow.createdNoLaterThan();
     }
 
     private static boolean isDeclared(Outflow outflow) {

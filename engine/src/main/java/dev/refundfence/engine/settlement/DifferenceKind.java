@@ -14,7 +14,7 @@ public enum DifferenceKind implements LowerCaseEnum {
     CAME_BACK(
             "Failed or returned",
             "The refund failed or the bank returned it, so the customer may still be owed the money."
-                    + " The difference stays unresolved as long as our records still count the refund."),
+                    + " This difference stays unresolved until our records also show that the refund did not go through."),
     CHARGEBACK(
             "Chargeback",
             "The file shows a chargeback or a reversed chargeback that the provider has not confirmed yet."

@@ -236,6 +236,18 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
+    void old_refund_without_id_is_not_mistaken_for_ours_with_same_key() {
+        isReadable = false;
+        register();
+        work(accepted("old", 3_000));
+
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
+        assertThat(books.cases()).singleElement().asString().contains("paid_twice");
+    }
+
+    @Test
     void imported_refund_reduces_balance_although_ours_with_same_key_was_returned() {
         isReadable = false;
         register();

@@ -56,7 +56,9 @@ public final class HistoryMatching {
                 (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && (other.lowersBalance() || other.shouldBeDeclared())
                         && other.operationKey() != null
-                        && other.operationKey().equals(refund.operationKey()),
+                        && other.operationKey().equals(refund.operationKey())
+                        // Both systems may have paid the same key: the old one in June, and we today.
+                        && !(other.hasProviderId() && datesConflict(refund, other)),
                 (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && other.lowersBalance()
                         && other.operationKey() == null
@@ -98,6 +100,12 @@ public final class HistoryMatching {
         if (refund.refundedAt() == null || other.madeBy() == null) {
             return other.shouldBeDeclared();
         }
-        return Duration.between(refund.refundedAt(), other.madeBy()).abs().compareTo(MAX_DATE_DIFFERENCE) <= 0;
+        return !datesConflict(refund, other);
+    }
+
+    private static boolean datesConflict(EarlierRefund refund, KnownRefund other) {
+        return refund.refundedAt() != null
+                && other.madeBy() != null
+                && Duration.between(refund.refundedAt(), other.madeBy()).abs().compareTo(MAX_DATE_DIFFERENCE) > 0;
     }
 }
