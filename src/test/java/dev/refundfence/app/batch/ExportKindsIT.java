@@ -160,7 +160,8 @@ class ExportKindsIT {
     }
 
     @Test
-    void reuploaded_batch_still_warns_if_refund_exceeds_amount_in_original_file() throws IOException, InterruptedException {
+    void reuploaded_batch_still_warns_if_refund_exceeds_amount_in_original_file()
+            throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
         ShopBatch export = ShopBatch.upload(
                 "occasion=no-show&provider=stripe&provider_payment_id_column=Payment&amount=all",

@@ -53,7 +53,8 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void refund_is_flagged_as_duplicate_of_slightly_smaller_dashboard_refund(String provider) throws InterruptedException {
+    void refund_is_flagged_as_duplicate_of_slightly_smaller_dashboard_refund(String provider)
+            throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.rows().age(Duration.ofDays(2));
@@ -172,7 +173,8 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, needs_response, won", "adyen, CHARGEBACK, CHARGEBACK_REVERSED"})
-    void operator_can_cancel_refund_waiting_for_dispute_to_end(String provider, String open, String won) throws InterruptedException {
+    void operator_can_cancel_refund_waiting_for_dispute_to_end(String provider, String open, String won)
+            throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         purchase.reportDispute(open);
         purchase.ask(REFUND, 3_000);
@@ -194,7 +196,8 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void refund_already_paid_in_provider_dashboard_is_not_reported_as_failed(String provider) throws InterruptedException {
+    void refund_already_paid_in_provider_dashboard_is_not_reported_as_failed(String provider)
+            throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.ask(REFUND, 3_000);

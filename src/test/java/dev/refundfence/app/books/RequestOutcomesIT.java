@@ -138,8 +138,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void importing_same_manual_payout_twice_deducts_it_once(String provider)
-            throws InterruptedException {
+    void importing_same_manual_payout_twice_deducts_it_once(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();
         assertThat(SHOP.put(path, withHistory(purchase, "")).body().toString()).contains("paid_another_way");

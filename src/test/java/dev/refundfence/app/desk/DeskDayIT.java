@@ -232,8 +232,13 @@ class DeskDayIT {
                 .press("Reject")
                 .choose("Dismiss a refund, chargeback or payout that the customer did not receive");
         ann.page.getByLabel("Refund, chargeback or payout to dismiss").selectOption(new SelectOption().setIndex(1));
-        decide(ann.assertAccessible(), "Dismiss a refund, chargeback or payout that the customer did not receive", "Save");
-        bob.open("/desk").follow("Order pay-return-20500").press("Approve: dismiss a refund, chargeback or payout of €1.00");
+        decide(
+                ann.assertAccessible(),
+                "Dismiss a refund, chargeback or payout that the customer did not receive",
+                "Save");
+        bob.open("/desk")
+                .follow("Order pay-return-20500")
+                .press("Approve: dismiss a refund, chargeback or payout of €1.00");
         ann.open(scene.page("refund", "return-20431"))
                 .type("Reason for rejecting", "Stripe names another refund")
                 .press("Reject");

@@ -39,7 +39,8 @@ class LowBalanceIT {
     }
 
     @Test
-    void refunds_declined_for_low_adyen_balance_are_resent_after_operator_confirms_top_up() throws InterruptedException {
+    void refunds_declined_for_low_adyen_balance_are_resent_after_operator_confirms_top_up()
+            throws InterruptedException {
         List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
                 .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();

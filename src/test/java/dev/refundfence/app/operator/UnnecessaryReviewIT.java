@@ -55,7 +55,8 @@ class UnnecessaryReviewIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void worker_stalling_before_send_does_not_make_refund_look_possibly_paid(String provider) throws InterruptedException {
+    void worker_stalling_before_send_does_not_make_refund_look_possibly_paid(String provider)
+            throws InterruptedException {
         Purchase undisturbed = Purchase.at(provider);
         refundInDashboard(undisturbed);
         undisturbed.ask("unsent", 3_000);
@@ -95,7 +96,8 @@ class UnnecessaryReviewIT {
 
     @ParameterizedTest(name = "its webhook arrived: {0}")
     @ValueSource(booleans = {true, false})
-    void small_earlier_dashboard_refund_does_not_make_new_refund_need_review(boolean webhookArrived) throws InterruptedException {
+    void small_earlier_dashboard_refund_does_not_make_new_refund_need_review(boolean webhookArrived)
+            throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         STRIPE.refundInDashboard(purchase.id(), 500);
         if (webhookArrived) {

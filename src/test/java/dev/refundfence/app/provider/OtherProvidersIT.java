@@ -301,7 +301,8 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"012", "210", "120", "201"})
-    void repeated_adyen_chargeback_is_deducted_whatever_order_webhooks_arrive_in(String order) throws InterruptedException {
+    void repeated_adyen_chargeback_is_deducted_whatever_order_webhooks_arrive_in(String order)
+            throws InterruptedException {
         Scene scene = Scene.at("adyen", "chargeback-" + order);
         List<String> events = new ArrayList<>();
         for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {

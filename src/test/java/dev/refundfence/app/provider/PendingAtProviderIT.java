@@ -134,7 +134,8 @@ class PendingAtProviderIT {
 
     @ParameterizedTest
     @CsvSource({"mollie, pending, refunded", "stripe, pending, succeeded", "paypal, PENDING, COMPLETED"})
-    void pending_refund_needs_review_if_provider_can_no_longer_find_it(String provider, String status, String paidStatus) {
+    void pending_refund_needs_review_if_provider_can_no_longer_find_it(
+            String provider, String status, String paidStatus) {
         Purchase purchase = pending(Purchase.at(provider), status);
 
         purchase.fake().deleteRefunds(purchase.id());

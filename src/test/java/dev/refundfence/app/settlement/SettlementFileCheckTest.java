@@ -170,8 +170,8 @@ class SettlementFileCheckTest {
             ADYEN  | 1.250              | 1.25
             PAYPAL | Transaction Debit  | Transaction  Debit
             """)
-    void differences_in_letter_case_or_trailing_zeros_parse_identically(SampleFormat format, String right, String changed)
-            throws IOException {
+    void differences_in_letter_case_or_trailing_zeros_parse_identically(
+            SampleFormat format, String right, String changed) throws IOException {
         assertThat(FILES.get(format)).contains(right);
         assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
                 .isEqualTo(lines(check(format)));

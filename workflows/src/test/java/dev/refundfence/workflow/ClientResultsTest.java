@@ -22,7 +22,8 @@ class ClientResultsTest {
 
     @ParameterizedTest
     @CsvSource({"1200, EUR, , 12.00 EUR", "1400, USD, USD, 14.00 USD"})
-    void result_shows_both_amounts_when_provider_paid_different_amount(long minor, String currency, String movedCurrency, String text) {
+    void result_shows_both_amounts_when_provider_paid_different_amount(
+            long minor, String currency, String movedCurrency, String text) {
         RefundResult result = ClientResults.toResult(KEY, Statuses.succeeded(new Money(minor, currency)), null, null);
 
         assertThat(result.amountMinor()).isEqualTo(1250);

@@ -168,7 +168,8 @@ class ProviderCallTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rejections")
-    void worker_not_allowed_to_send_returns_reason_without_calling_provider(Supplier<Fence> arranged, ProviderOutcome report) {
+    void worker_not_allowed_to_send_returns_reason_without_calling_provider(
+            Supplier<Fence> arranged, ProviderOutcome report) {
         Fence fence = arranged.get();
         assertThat(worker.send(fence)).isEqualTo(report);
         assertThat(provider.requests()).isEmpty();

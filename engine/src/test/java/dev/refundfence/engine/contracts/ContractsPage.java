@@ -40,7 +40,9 @@ public final class ContractsPage {
             Map.entry("connect-timeout", "HTTP connect timeout"),
             Map.entry("read-timeout", "HTTP response timeout"),
             Map.entry("requests-per-second", "Rate limit"),
-            Map.entry("webhook-is-proof", "Whether we trust a correctly signed webhook without confirming it through the provider's API"),
+            Map.entry(
+                    "webhook-is-proof",
+                    "Whether we trust a correctly signed webhook without confirming it through the provider's API"),
             Map.entry("partial", "Whether partial refunds are supported"),
             Map.entry("exponents", "Decimal places per currency"),
             Map.entry("reads-payment", "Whether we fetch the payment before refunding it"));

@@ -84,7 +84,7 @@ final class LostResponse {
             return "It is never sent again.";
         }
         Duration last = Duration.between(START, sends.getLast().claimedAt());
-        return (way.isEmpty() ? "It" : "If lookups confirm that the provider has no such refund, it") + " is resent with the same key, for up to "
-                + Durations.time(last) + ".";
+        return (way.isEmpty() ? "It" : "If lookups confirm that the provider has no such refund, it")
+                + " is resent with the same key, for up to " + Durations.time(last) + ".";
     }
 }

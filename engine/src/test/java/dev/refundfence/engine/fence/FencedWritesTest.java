@@ -275,7 +275,8 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @EnumSource
-    void declined_refund_succeeds_if_verified_success_webhook_arrives_concurrently(RaceMeeting meeting) throws Exception {
+    void declined_refund_succeeds_if_verified_success_webhook_arrives_concurrently(RaceMeeting meeting)
+            throws Exception {
         Fence fence = store.newStartedSend();
         store.storeResponse(fence, SEND, new Declined("card_gone"));
         assertThat(store.writes.fenced().preview(fence)).isEqualTo(CallReport.Verdict.FAIL);

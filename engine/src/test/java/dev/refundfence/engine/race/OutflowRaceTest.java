@@ -47,7 +47,8 @@ class OutflowRaceTest {
             TRANSFER_PROPOSED | APPROVE   | EXTERNAL_HINT         | outside reported, outside 3000
             TRANSFER_PROPOSED | APPROVE   | NEW_REFUND           | reserved 1500, outside 1500
             """)
-    void concurrent_operations_give_same_result_as_running_them_in_sequence(Start start, Step one, Step other, String always) {
+    void concurrent_operations_give_same_result_as_running_them_in_sequence(
+            Start start, Step one, Step other, String always) {
         List<End> serial = List.of(serial(start, one, other), serial(start, other, one));
         assertThat(serial).allSatisfy(end -> assertThat(end.facts()).contains(always.split(", ")));
 

@@ -106,7 +106,8 @@ class ListOnlyProviderTest {
         "true, false, succeeded",
         "false, false, succeeded"
     })
-    void refund_needs_review_if_provider_confirms_equal_refund_from_settlement_file(boolean lists, boolean real, String end) {
+    void refund_needs_review_if_provider_confirms_equal_refund_from_settlement_file(
+            boolean lists, boolean real, String end) {
         ways = lists ? ways : List.of(LookupWay.PROVIDER_ID);
         String id = real ? provider.make(null, 3_000).id : "re-false-" + provider.name;
         books.importLine(new ReportedRefund(id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));

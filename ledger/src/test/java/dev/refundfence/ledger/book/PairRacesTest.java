@@ -81,7 +81,8 @@ class PairRacesTest {
 
     @ParameterizedTest
     @MethodSource("pairs")
-    void two_concurrent_operations_give_same_result_as_running_in_sequence(Operation first, Operation second) throws Exception {
+    void two_concurrent_operations_give_same_result_as_running_in_sequence(Operation first, Operation second)
+            throws Exception {
         Shop shop = prepared(first, second);
         sessions.holdWallet(shop);
         CompletableFuture<Object> one = inBackground(() -> first.run(shop, 1));

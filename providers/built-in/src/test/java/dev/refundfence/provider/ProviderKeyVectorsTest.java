@@ -24,7 +24,8 @@ class ProviderKeyVectorsTest {
             paypal | 0e68cb3d-e46b-84d8-841a-213de21fc83a | 69e0c04d-97bd-8117-ad57-92b75c15c0a6
             mollie | 0e68cb3d-e46b-84d8-841a-213de21fc83a | 69e0c04d-97bd-8117-ad57-92b75c15c0a6
             """)
-    void idempotency_keys_for_each_provider_match_known_values(String provider, String firstKey, String keyAfterDecline) {
+    void idempotency_keys_for_each_provider_match_known_values(
+            String provider, String firstKey, String keyAfterDecline) {
         ProviderType type = ServiceLoader.load(ProviderType.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(installed -> installed.name().equals(provider))

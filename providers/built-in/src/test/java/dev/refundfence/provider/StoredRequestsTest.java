@@ -28,7 +28,8 @@ class StoredRequestsTest {
             paypal  |           | {"amount":{"currency_code":"EUR","value":"15.00"},"custom_id":"<key>","invoice_id":"<key>"}
             paypal  | é/"       | {"amount":{"currency_code":"EUR","value":"15.00"},"custom_id":"<key>","invoice_id":"A_1/<short key>","note_to_payer":"é/\\""}
             """)
-    void refund_request_body_is_identical_to_that_of_earlier_releases(String name, String reason, String template) throws IOException {
+    void refund_request_body_is_identical_to_that_of_earlier_releases(String name, String reason, String template)
+            throws IOException {
         ProviderType type = ServiceLoader.load(ProviderType.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(installed -> installed.name().equals(name))

@@ -269,7 +269,8 @@ class BatchPagesTest {
             &confirm=REFUNDED_IN_FILE                      | 2 refunds totaling €17.00 | 2 lines totaling €20.00 | 1001 1004
             &confirm=REPEATS_LINE&confirm=REFUNDED_IN_FILE | 4 refunds totaling €37.00 | Refund despite          | 1001 1002 1003 1004
             """)
-    void row_is_refunded_only_if_approver_confirmed_all_its_warnings(String ticked, String paid, String rest, String orders) {
+    void row_is_refunded_only_if_approver_confirmed_all_its_warnings(
+            String ticked, String paid, String rest, String orders) {
         long tickets = uploadWithWarnings();
 
         DeskClient.Page dialog = bob.open("/desk/batch/approve?id=" + tickets + ticked);
@@ -322,7 +323,8 @@ class BatchPagesTest {
         long tickets = startTwelveTickets();
 
         DeskClient.Page pause = bob.open("/desk/batch/pause?id=" + tickets);
-        assertThat(pause.text()).contains("May still be refunded 10 refunds are in progress", "Will be paused 2 queued refunds");
+        assertThat(pause.text())
+                .contains("May still be refunded 10 refunds are in progress", "Will be paused 2 queued refunds");
         assertThat(pause.send("/desk/batch/pause").text())
                 .contains("Paused by bob", "10 refunds are still in progress and may go through");
         assertThat(bob.open("/desk/batch/cancel?id=" + tickets).text())
@@ -352,7 +354,9 @@ class BatchPagesTest {
 
         assertThat(bob.open("/desk/batch?id=" + tickets).text())
                 .contains(
-                        "Up to 3 refunds totaling €30.00", "Cancelled permanently 1", "refund or chargeback 1 line, €10.00");
+                        "Up to 3 refunds totaling €30.00",
+                        "Cancelled permanently 1",
+                        "refund or chargeback 1 line, €10.00");
     }
 
     /** Order 1002 repeats the first line, 1004 is refunded in the file, and 1003 has both warnings. */

@@ -92,7 +92,9 @@ class DeskBatchIT {
                     .follow("Batch summer-festival.csv is awaiting approval")
                     .picture("batch-preview");
             assertThat(bob.press("Review the total").text())
-                    .contains("80 refunds totaling €7,160.00", "1 line totaling €40.00, whose warnings you did not confirm");
+                    .contains(
+                            "80 refunds totaling €7,160.00",
+                            "1 line totaling €40.00, whose warnings you did not confirm");
             ann.open(pathOf(bob)).assertAccessible();
             bob.follow("Back to the batch").toggle("the customer may already have this money");
             bob.press("Review the total").press("Approve and send €7,200.00");
@@ -153,7 +155,9 @@ class DeskBatchIT {
             uploadExport(bob, rows);
             assertThat(ann.open(pathOf(bob)).text()).contains("This upload is no longer available");
             assertThat(bob.text()).contains("The file has 13 lines", "Failed 1 line Paid 12 lines", "<b>Gala</b>");
-            bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion name (what these refunds are for)", "Winter gala");
+            bob.choose("The same amount for each")
+                    .type("Amount", "1,000")
+                    .type("Occasion name (what these refunds are for)", "Winter gala");
             assertThat(bob.press("Check and show the preview").text()).contains("without a thousands separator");
             bob.choose("whole refundable balance").press("Check and show the preview");
 
@@ -168,7 +172,9 @@ class DeskBatchIT {
             assertThat(result).noneMatch(line -> line.contains("@example.com"));
             assertThat(result.get(1)).contains(",skipped,", ",Status: failed,");
 
-            uploadExport(ann, rows.reversed()).assertAccessible().type("Occasion name (what these refunds are for)", "winter-gala");
+            uploadExport(ann, rows.reversed())
+                    .assertAccessible()
+                    .type("Occasion name (what these refunds are for)", "winter-gala");
             ann.select("Column with the status", "Captured").press("Check and show the preview");
             assertThat(ann.text()).contains("Select the statuses", "true 12 lines false 1 line");
             awaitText(ann.toggle("false").press("Check and show the preview"), "Already requested");

@@ -138,6 +138,10 @@ class ChatNotifierTest {
         inbox.put("file", 2L);
         quietTimePassesAndTwoRoundsRun();
 
-        assertThat(notices).hasSize(2).last().asString().contains("1 new item needs attention in the inbox (1 in total)");
+        assertThat(notices)
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("1 new item needs attention in the inbox (1 in total)");
     }
 }

@@ -112,7 +112,10 @@ class DecisionPagesTest {
         Page ended = bob.open(page).send(APPROVE);
 
         assertThat(ended.text())
-                .contains("Partly refunded another way", "€4.90 of the requested amount has not been refunded", "Mark as handled");
+                .contains(
+                        "Partly refunded another way",
+                        "€4.90 of the requested amount has not been refunded",
+                        "Mark as handled");
         Page form = ann.open(ended.select("a:contains(Refund the difference)").attr("href"));
         assertThat(form.select("#refund-amount").val()).isEqualTo("4.90");
         ann.open("/desk/payment/refund?caller=shop&amount=4.90&id=" + desk.payment(refund) + "&key="
@@ -272,7 +275,8 @@ class DecisionPagesTest {
 
         ann.open(page).decide(CORRECT, "dismiss_outflow", "dismiss_outflow", dispute);
         assertThat(bob.open(page).text()).contains("conflicts with the provider’s latest report");
-        assertThat(bob.open(page).send(APPROVE).text()).contains("Not subtracted from balance", "Refundable balance €100.00");
+        assertThat(bob.open(page).send(APPROVE).text())
+                .contains("Not subtracted from balance", "Refundable balance €100.00");
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", dispute);
         assertThat(bob.open(page).send(APPROVE).text()).contains("Chargebacks €15.00 Refundable balance €85.00");
@@ -366,7 +370,10 @@ class DecisionPagesTest {
         assertThat(proposals
                         .send("/desk/many/approve", selected(approvals.stream()))
                         .text())
-                .contains("2 of 3 decisions saved", key(changesLate) + " Not saved The refund or payment changed", "€15.01");
+                .contains(
+                        "2 of 3 decisions saved",
+                        key(changesLate) + " Not saved The refund or payment changed",
+                        "€15.01");
         assertThat(Stream.of(more, less).map(store.rows::job))
                 .extracting(job -> job.getState().word() + " " + job.getProviderRefundId() + " " + job.getMovedMinor())
                 .containsExactly("succeeded pr-" + more + " 1501", "succeeded pr-" + less + " 1400");
@@ -377,9 +384,7 @@ class DecisionPagesTest {
         long refund = store.accepted(store.payment(1_500, "EUR"));
         stopByDashboardRefunds(refund, 500);
         Page list = ann.open("/desk/many?cause=exceeds_refundable&all=true");
-        String[] money = {
-            "already received €5.00 back from this payment", "do not cover €10.00 of this refund"
-        };
+        String[] money = {"already received €5.00 back from this payment", "do not cover €10.00 of this refund"};
         assertThat(list.text()).contains(money);
         assertThat(list.offered()).startsWith("already_paid", "confirm_nothing_moved");
         assertThat(ticked(list)).contains(row(list, refund));
@@ -392,7 +397,8 @@ class DecisionPagesTest {
         assertThat(ticked(proposals)).contains(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains("1 of 1 decisions saved");
-        assertThat(ann.open(desk.page("refund", refund)).text()).contains("€10.00 of the requested amount has not been refunded");
+        assertThat(ann.open(desk.page("refund", refund)).text())
+                .contains("€10.00 of the requested amount has not been refunded");
     }
 
     private String key(long refund) {

@@ -107,7 +107,8 @@ class DeskReconciliationIT {
             assertThat(upload(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
                     .contains("1 of 1 lines are invalid");
             assertThat(upload(ann, strangers).text()).contains("seems to be from another account");
-            assertThat(upload(ann.toggle("Import despite the warning"), strangers).text())
+            assertThat(upload(ann.toggle("Import despite the warning"), strangers)
+                            .text())
                     .contains("20 differences are unresolved.")
                     .doesNotContain("re_<img/src=x>19");
             assertThat(ann.follow("Show more: In the file").text()).contains("re_<img/src=x>19");

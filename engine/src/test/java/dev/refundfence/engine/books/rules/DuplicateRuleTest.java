@@ -57,7 +57,8 @@ class DuplicateRuleTest {
             100 | 2999 | 3000 | false
             100 | 3000 | 3000 | true
             """)
-    void configured_percentage_decides_how_large_dashboard_refund_counts_as_duplicate(int percent, long external, long amount, boolean isDuplicate) {
+    void configured_percentage_decides_how_large_dashboard_refund_counts_as_duplicate(
+            int percent, long external, long amount, boolean isDuplicate) {
         thresholdPercent = percent;
         if (external > 0) {
             addDashboardRefund(external);
@@ -107,7 +108,8 @@ class DuplicateRuleTest {
             batch 1 | batch 1 |    0
             batch 1 | batch 2 | 3000
             """)
-    void refund_requested_by_someone_else_counts_as_possible_duplicate(String first, String second, long externalMinor) {
+    void refund_requested_by_someone_else_counts_as_possible_duplicate(
+            String first, String second, long externalMinor) {
         Refund refund = addOpenRefund(requester(second), 3_000);
         Refund open = addOpenRefund(requester(first), 3_000);
         assertThat(unseenMinor(refund)).as("reserved").isEqualTo(externalMinor);

@@ -19,7 +19,11 @@ enum PolicyRow {
             """
             ambiguous | send 0 unknown, lookup 3600 ambiguous | ambiguous | usual | 3601 | review outcome_unknown
             """),
-    MISMATCH("Mismatch", "The provider's refund has a different amount, currency or payment than we requested.", "review amount_mismatch", """
+    MISMATCH(
+            "Mismatch",
+            "The provider's refund has a different amount, currency or payment than we requested.",
+            "review amount_mismatch",
+            """
             mismatch | send 0 mismatch | mismatch | usual | 1 | review amount_mismatch
             """),
     PENDING(
@@ -51,10 +55,17 @@ enum PolicyRow {
             queued refund has no time limit | send 0 pending | queued | usual | 604800 | reschedule reconcile 3600.0s
             """),
     PENDING_TOO_LONG(
-            "Pending", "The refund has been pending at the provider for longer than its time limit (`pending-for`).", "review pending_too_long", """
+            "Pending",
+            "The refund has been pending at the provider for longer than its time limit (`pending-for`).",
+            "review pending_too_long",
+            """
             pending, limit reached | send 0 pending, lookup 60 pending | pending | usual | 604800 | review pending_too_long
             """),
-    FAILED("Failed", "The provider reports that the refund failed, and no request of ours that could still pay it is in flight.", "fail", """
+    FAILED(
+            "Failed",
+            "The provider reports that the refund failed, and no request of ours that could still pay it is in flight.",
+            "fail",
+            """
             one send                                         | send 0 failed | failed | retries-failed | 1 | fail account_closed
             one send, reported by a lookup                   | send 0 unknown, lookup 60 failed | failed | retries-failed | 61 | fail account_closed
             the other send never reached the provider        | send 0 unknown, send 400 not_sent, lookup 500 failed | failed | retries-failed | 501 | fail account_closed
@@ -71,7 +82,10 @@ enum PolicyRow {
             declined for days | send 0 declined, send 200000 declined | too_early | usual | 200001 | reschedule send 86400.0s
             """),
     FAILED_NEVER_CAPTURED(
-            "Failed", "The payment is still not captured 25 days after we first sent the refund.", "review not_captured", """
+            "Failed",
+            "The payment is still not captured 25 days after we first sent the refund.",
+            "review not_captured",
+            """
             limit reached | send 0 declined, send 2160000 declined | too_early | usual | 2160000 | review not_captured
             """),
     FAILED_FOR_NOW(
@@ -137,7 +151,10 @@ enum PolicyRow {
             the only send | send 0 declined | seller_low | usual | 1 | review seller_balance_low
             """),
     DECLINED_FOR_NOW(
-            "Declined", "The provider declined every request for a reason that an operator can fix.", "review fix_and_resend", """
+            "Declined",
+            "The provider declined every request for a reason that an operator can fix.",
+            "review fix_and_resend",
+            """
             the only send | send 0 declined | for_now | usual | 1 | review fix_and_resend
             """),
     DECLINED_FOR_A_DISPUTE(
@@ -148,7 +165,10 @@ enum PolicyRow {
             the only send | send 0 declined | for_dispute | usual | 1 | reschedule send 1.0s
             """),
     DECLINED_FOR_A_DISPUTE_AGAIN(
-            "Declined", "We resent the refund, and the provider declined it because the payment is disputed.", "review payment_disputed", """
+            "Declined",
+            "We resent the refund, and the provider declined it because the payment is disputed.",
+            "review payment_disputed",
+            """
             the second send | send 0 declined, send 5 declined | for_dispute | usual | 6 | review payment_disputed
             """),
     DECLINED_REVERSAL(
@@ -208,7 +228,11 @@ enum PolicyRow {
             the key is too old for a resend                      | send 0 declined, send 90000 unknown, lookup 90061 not_found, lookup 93600 not_found | no_money | usual | 93601 | review outcome_unknown
             lookups stayed inconclusive                          | send 0 unknown, send 400 declined, lookup 7199 unknown | unknown | usual | 7200 | review outcome_unknown
             """),
-    NOT_SENT("NotSent", "A temporary problem, such as a rate limit, prevented our call to the provider. We retry the call with backoff.", "reschedule", """
+    NOT_SENT(
+            "NotSent",
+            "A temporary problem, such as a rate limit, prevented our call to the provider. We retry the call with backoff.",
+            "reschedule",
+            """
             first retry repeats the send                   | send 0 not_sent | not_sent | usual | 1 | reschedule send 1.0s
             backoff grows with each retry                  | send 0 not_sent, claim-send 1, send 3 not_sent | not_sent | usual | 4 | reschedule send 4.0s
             backoff is capped at five minutes              | claim-send 0, claim-send 1, claim-send 2, claim-send 3, claim-send 4, claim-send 5, claim-send 6, claim-send 7, claim-send 8, claim-send 9, claim-send 10 | not_sent | usual | 11 | reschedule send 300.0s
@@ -255,7 +279,10 @@ enum PolicyRow {
             decided immediately | send 0 unknown, lookup 3600 not_found, claim-send 4000 | proposal | usual | 4001 | review decision_unapproved
             """),
     NOT_SENT_DISPUTE_LOST(
-            "NotSent", "The whole payment was charged back, and our refund is certainly unpaid.", "paid another way", """
+            "NotSent",
+            "The whole payment was charged back, and our refund is certainly unpaid.",
+            "paid another way",
+            """
             decided immediately | send 0 not_sent, claim-send 1 | lost | usual | 2 | paid another way
             """),
     NOT_SENT_EXCEEDS(
@@ -306,7 +333,10 @@ enum PolicyRow {
             an outage does not restart the 25 days   | stopped 0 not_captured, stopped 200000 unreachable, stopped 2160000 not_captured | not_captured | usual | 2160000 | review not_captured
             """),
     NOT_SENT_SELLER_AWAITED(
-            "NotSent", "The marketplace seller has disconnected their account from your platform. The refund waits for up to 7 days.", "reschedule", """
+            "NotSent",
+            "The marketplace seller has disconnected their account from your platform. The refund waits for up to 7 days.",
+            "reschedule",
+            """
             nothing was sent       | stopped 0 seller_disconnected, stopped 600000 seller_disconnected | seller_disconnected | usual | 600000 | reschedule send 300.0s
             a send got no response | send 0 unknown, lookup 60 not_sent | seller_disconnected | usual | 61 | reschedule reconcile 60.0s
             """),

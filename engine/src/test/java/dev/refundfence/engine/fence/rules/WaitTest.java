@@ -20,7 +20,8 @@ class WaitTest {
         "SELLER_DISCONNECTED, SELLER_DISCONNECTED, false",
         "SELLER_DISCONNECTED, UNREACHABLE, false"
     })
-    void deadline_restarts_when_refund_switches_between_seller_and_payment_problem(StopReason first, StopReason next, boolean isNew) {
+    void deadline_restarts_when_refund_switches_between_seller_and_payment_problem(
+            StopReason first, StopReason next, boolean isNew) {
         var wait = new Wait(first, Instant.EPOCH);
         Instant later = Instant.EPOCH.plusSeconds(1);
 

@@ -91,8 +91,8 @@ class AdyenTest {
         "500, 905, configuration, false, unknown: http_500_905",
         "422, 999, other, false, unknown: http_422_999"
     })
-    void classifies_error_responses_as_declined_not_sent_or_unknown(int status, String code, String type, boolean isTransient, String expected)
-            throws IOException {
+    void classifies_error_responses_as_declined_not_sent_or_unknown(
+            int status, String code, String type, boolean isTransient, String expected) throws IOException {
         String body = "{\"errorCode\":\"%s\",\"errorType\":\"%s\"}".formatted(code, type);
         try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
             var scripted = new TestAccount(new AdyenProvider(), server.address(), adyen.settings());
@@ -120,7 +120,8 @@ class AdyenTest {
         The maximum period for this operation has expired | refund_window_expired | | false
         Modification in different currency than authorisation | refund_declined | DECLINE_UNCLEAR | false
         """)
-    void decline_reason_in_webhook_is_mapped_to_failure_code(String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
+    void decline_reason_in_webhook_is_mapped_to_failure_code(
+            String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
         SendRequest send = account.newSendRequest(PAYMENT, TEN);
         String body = adyen.signedEventJson(
                 "R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");

@@ -283,8 +283,7 @@ class StripeWebhooksTest {
         "warning_under_review,,",
         "warning_closed,,"
     })
-    void dispute_webhooks_are_parsed_but_inquiry_webhooks_are_ignored(
-            String word, String kind, Dispute.Status status) {
+    void dispute_webhooks_are_parsed_but_inquiry_webhooks_are_ignored(String word, String kind, Dispute.Status status) {
         String event = """
                 {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
                 "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}
