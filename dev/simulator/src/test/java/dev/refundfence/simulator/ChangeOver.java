@@ -230,7 +230,8 @@ final class ChangeOver {
     private static boolean describes(EarlierRefund entry, Payout ours) {
         return entry.providerRefundId() == null
                 && !entry.wasPaidAnotherWay()
-                && Duration.between(entry.refundedAt(), ours.madeAt).compareTo(Duration.ofDays(3)) <= 0;
+                && !entry.refundedAt().isBefore(ours.request.askedAt.minus(Duration.ofDays(3)))
+                && !entry.refundedAt().isAfter(ours.madeAt.plus(Duration.ofDays(3)));
     }
 
     /** Whether its amount and date lead to this refund and to no other. */

@@ -14,11 +14,13 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.CompleteBooks;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.RegistrationResult.RejectedException;
 import dev.refundfence.engine.intake.rules.HistoryMatching;
 import dev.refundfence.engine.intake.rules.HistoryMatching.KnownRefund;
+import dev.refundfence.engine.intake.rules.HistoryMatching.SendPeriod;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
@@ -130,7 +132,8 @@ final class EarlierRefundImporter {
                                 outflow.hasProviderRefundId(),
                                 outflow.amount(),
                                 outflow.lowersBalance(),
-                                madeBy(outflow),
+                                outflow.createdNoLaterThan(),
+                                sendPeriod(books, outflow),
                                 books.entry(outflow).operationKey(),
                                 wasReadAtProvider || isTransfer || isDeclared(outflow),
                                 isTransfer));
@@ -139,10 +142,14 @@ final class EarlierRefundImporter {
         return known;
     }
 
-    /** The provider's response to our own refund has no date, so use the time at which we recorded that refund. */
-    private static @Nullable Instant madeBy(Outflow outflow) {
-        boolean isSentByUs = outflow.paysRefundId() != null && !outflow.assigned() && !isDeclared(outflow);
-        return isSentByUs && outflow.createdNoLaterThan() == null ? outflow.countedAt() : outflow.createdNoLaterThan();
+    /** Returns null unless we sent this refund. */
+    private static @Nullable SendPeriod sendPeriod(CompleteBooks books, Outflow outflow) {
+        PaymentBooks.Refund refund = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
+        Instant recordedAt = outflow.countedAt();
+        if (refund == null || recordedAt == null || outflow.assigned() || isDeclared(outflow)) {
+            return null;
+        }
+        return new SendPeriod(refund.createdAt(), recordedAt);
     }
 
     private static boolean isDeclared(Outflow outflow) {
@@ -161,6 +168,7 @@ final class EarlierRefundImporter {
                         refund.amount(),
                         refund.status() != ReportedRefund.Status.FAILED,
                         refund.createdNoLaterThan(),
+                        stored == null ? null : stored.sentByUs(),
                         stored == null || stored.operationKey() == null ? ownKey : stored.operationKey(),
                         true,
                         false));

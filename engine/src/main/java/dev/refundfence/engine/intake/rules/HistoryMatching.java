@@ -33,6 +33,7 @@ public final class HistoryMatching {
      * @param hasProviderId whether {@code reference} is the provider's ID
      * @param amount null if unknown
      * @param madeBy a time by which the provider had created the refund; null if unknown
+     * @param sentByUs null unless we sent this refund
      * @param operationKey the key of our refund request that this refund paid; null if there is none
      * @param shouldBeDeclared whether we expect the caller to declare this refund, because it did before or because the provider lists all
      *     refunds
@@ -44,9 +45,13 @@ public final class HistoryMatching {
             @Nullable Money amount,
             boolean lowersBalance,
             @Nullable Instant madeBy,
+            @Nullable SendPeriod sentByUs,
             @Nullable String operationKey,
             boolean shouldBeDeclared,
             boolean paidAnotherWay) {}
+
+    /** The period in which the provider created one of our refunds: from the caller's request until we recorded the refund. */
+    public record SendPeriod(Instant requestedAt, Instant recordedAt) {}
 
     /** Maps the index of each declared refund to its match. Each known refund is matched at most once. Unmatched refunds have no entry. */
     public static Map<Integer, KnownRefund> match(
@@ -57,8 +62,7 @@ public final class HistoryMatching {
                         && (other.lowersBalance() || other.shouldBeDeclared())
                         && other.operationKey() != null
                         && other.operationKey().equals(refund.operationKey())
-                        // Both systems may have paid the same key: the old one in June, and we today.
-                        && !(other.hasProviderId() && datesConflict(refund, other)),
+                        && !dateRulesOutOurRefund(refund, other),
                 (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && other.lowersBalance()
                         && other.operationKey() == null
@@ -100,12 +104,16 @@ public final class HistoryMatching {
         if (refund.refundedAt() == null || other.madeBy() == null) {
             return other.shouldBeDeclared();
         }
-        return !datesConflict(refund, other);
+        return Duration.between(refund.refundedAt(), other.madeBy()).abs().compareTo(MAX_DATE_DIFFERENCE) <= 0;
     }
 
-    private static boolean datesConflict(EarlierRefund refund, KnownRefund other) {
-        return refund.refundedAt() != null
-                && other.madeBy() != null
-                && Duration.between(refund.refundedAt(), other.madeBy()).abs().compareTo(MAX_DATE_DIFFERENCE) > 0;
+    /** Both systems may have paid the same key. For example, a refund from June cannot be the one that we were asked for today. */
+    private static boolean dateRulesOutOurRefund(EarlierRefund refund, KnownRefund other) {
+        Instant declaredAt = refund.refundedAt();
+        SendPeriod period = other.sentByUs();
+        return declaredAt != null
+                && period != null
+                && (declaredAt.isBefore(period.requestedAt().minus(MAX_DATE_DIFFERENCE))
+                        || declaredAt.isAfter(period.recordedAt().plus(MAX_DATE_DIFFERENCE)));
     }
 }

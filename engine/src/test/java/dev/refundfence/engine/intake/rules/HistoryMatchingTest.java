@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 class HistoryMatchingTest {
@@ -22,7 +23,7 @@ class HistoryMatchingTest {
 
     /** A refund listed by a provider that lists all refunds. */
     private static KnownRefund listed(String id, int days) {
-        return new KnownRefund(id, true, FIFTEEN, true, daysLater(days), null, true, false);
+        return new KnownRefund(id, true, FIFTEEN, true, daysLater(days), null, null, true, false);
     }
 
     private static EarlierRefund declaredAt(Instant at) {
@@ -74,13 +75,22 @@ class HistoryMatchingTest {
     void imported_refund_is_not_matched_to_webhook_by_amount_alone() {
         assertThat(match(
                         List.of(declaredAt(null)),
-                        new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, false, false)))
+                        new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, null, false, false)))
                 .isEmpty();
     }
 
     @Test
+    void our_refund_matches_its_key_only_around_the_time_that_we_sent_it() {
+        var period = new HistoryMatching.SendPeriod(JUNE_3, daysLater(10));
+        var ours = new KnownRefund("re_1", true, FIFTEEN, true, null, period, "return-1", false, false);
+        IntPredicate matchesOnDay = day -> !match(List.of(new EarlierRefund(1_500, daysLater(day), null, "return-1")), ours).isEmpty();
+
+        assertThat(matchesOnDay).accepts(-3, 5, 13).rejects(-4, 14);
+    }
+
+    @Test
     void different_operation_keys_do_not_match() {
-        var known = new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, "return-1", true, false);
+        var known = new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, "return-1", true, false);
 
         assertThat(match(List.of(new EarlierRefund(1_500, JUNE_3, null, "return-2")), known))
                 .isEmpty();
@@ -92,7 +102,7 @@ class HistoryMatchingTest {
     void imported_refund_is_not_matched_to_failed_provider_refund() {
         assertThat(match(
                         List.of(declaredAt(JUNE_3)),
-                        new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true, false)))
+                        new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, null, true, false)))
                 .isEmpty();
     }
 }
