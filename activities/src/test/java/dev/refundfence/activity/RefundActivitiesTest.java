@@ -101,7 +101,7 @@ class RefundActivitiesTest {
         "DECLINED, FAIL, FAILED",
         "MISMATCH, MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void activity_that_contradicts_providers_response_leaves_refund_unchanged(
+    void activity_cannot_record_a_result_that_contradicts_the_provider(
             OutcomeKind response, Verdict verdict, RefundState state) {
         Fence fence = store.newClaim();
         provider.onNextCall(send -> new ProviderResult(

@@ -108,7 +108,7 @@ class WorkflowRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"USD", "euro"})
-    void rejection_is_recorded_only_for_authenticated_caller(String currency) {
+    void rejected_request_is_recorded_only_if_the_caller_is_authenticated(String currency) {
         var rejected = new RejectedRequests(STORE.transactions);
         RefundRequest wrong = RefundRequest.of("shop", key, payment, 1500, currency);
 

@@ -209,7 +209,7 @@ class ScaleTest {
     }
 
     @Test
-    void hourly_send_count_works_with_large_backlog() {
+    void provider_calls_per_hour_can_be_counted_despite_a_large_backlog() {
         assertThat(new BacklogCounts(store.transactions)
                         .callsByHour().stream()
                                 .mapToInt(BacklogCounts.HourlyCalls::sent)
@@ -228,7 +228,7 @@ class ScaleTest {
     }
 
     @Test
-    void api_lists_all_pages_even_when_total_count_is_capped() {
+    void paging_through_the_api_returns_every_item_of_a_very_long_list() {
         assertThat(List.of(listed("insufficient_balance"), listed(Reviews.HELD_APPROVAL)))
                 .containsOnly(1_100 + MORE_OF_EACH_KIND);
     }

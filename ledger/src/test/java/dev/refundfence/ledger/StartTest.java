@@ -31,7 +31,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 class StartTest {
 
     @Test
-    void health_and_readiness_report_database_status() {
+    void health_endpoints_report_that_the_ledger_is_up() {
         TestLedger ledger = TestLedger.shared();
         assertThat(health(ledger, "/actuator/health").text("status")).isEqualTo("UP");
         LedgerClient.Response readiness = health(ledger, "/actuator/health/readiness");
@@ -143,7 +143,7 @@ class StartTest {
     @Test
     @Tag("long")
     @Tag("ledger")
-    void exit_code_of_verify_command_shows_whether_ledger_balances() throws SQLException {
+    void verify_command_exits_with_1_if_a_balance_is_wrong() throws SQLException {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         try (TestLedger ledger = TestLedger.start(schema)) {
             LedgerClient caller = LedgerClient.withWallet(ledger, 1000);

@@ -64,7 +64,7 @@ class BatchFailuresIT {
     }
 
     @Test
-    void full_refund_includes_amount_captured_after_registration() {
+    void full_refund_covers_a_payment_that_was_captured_in_two_parts() {
         Purchase purchase = Purchase.unregisteredAt("stripe");
         purchase.fake().captureFirstPart(purchase.id(), 4_000, 10_000, "EUR");
         register(purchase, 4_000);
@@ -76,7 +76,7 @@ class BatchFailuresIT {
     }
 
     @Test
-    void corrected_file_refunds_everyone_after_first_file_overstated_captured_amounts() {
+    void file_with_wrong_payment_amounts_can_be_corrected_and_resubmitted() {
         List<Purchase> purchases = captureUnregistered("stripe", 14);
         List<Purchase> registeredByShop = purchases.subList(0, 3);
         registeredByShop.forEach(purchase -> register(purchase, 10_000));
@@ -121,7 +121,7 @@ class BatchFailuresIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void batch_cancelled_during_outage_pays_only_refunds_already_sent(String provider) {
+    void cancelling_a_batch_during_an_outage_stops_all_unsent_refunds(String provider) {
         List<Purchase> purchases = captureUnregistered(provider, 14);
         ShopBatch batch = upload(purchases, "line", "100", "30");
 

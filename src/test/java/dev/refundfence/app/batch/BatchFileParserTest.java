@@ -56,7 +56,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void provider_field_columns_are_parsed_and_empty_cells_are_omitted() throws IOException {
+    void parses_columns_with_provider_specific_fields() throws IOException {
         List<BatchLine.Request> lines = requests("""
                 operation_key,payment_id,amount,currency,provider_fields.reverse_transfer,provider_fields.store
                 a,p,1,EUR,FALSE,
@@ -108,7 +108,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void extra_rows_of_same_order_without_amount_are_skipped() throws IOException {
+    void row_without_an_amount_is_skipped_if_it_repeats_an_operation_key() throws IOException {
         List<BatchLine> lines = read(utf8(HEADER + "k,p,90,EUR\nk,p,,\nk,,,\nl,q,,\n"));
 
         assertThat(lines)
@@ -135,7 +135,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void error_for_invalid_header_names_unknown_or_missing_columns() {
+    void error_message_lists_unknown_or_missing_columns() {
         assertThat(rejection("operation_key,payment_id,amount,amount_minor,currency\nk,p,5,5,EUR\n"))
                 .startsWith("header_invalid line 1: unknown columns: amount.");
         assertThat(rejection("operation_key,payment,amount,currency\nk,p,5,EUR\n"))

@@ -78,7 +78,7 @@ class BatchLinesIT {
     }
 
     @Test
-    void corrected_file_refunds_customers_of_cancelled_batch() {
+    void cancelled_batch_can_be_corrected_and_resubmitted() {
         Purchase rejected = Purchase.at("stripe");
         requestAndReject(rejected);
         List<Purchase> others = captureUnregistered("stripe", 79);

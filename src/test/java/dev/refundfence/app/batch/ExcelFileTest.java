@@ -72,7 +72,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void rejects_formulas_hidden_rows_and_extra_sheets() throws IOException {
+    void rejects_unsupported_excel_features_such_as_formulas() throws IOException {
         assertThat(rejection(new Workbook(HEADER, GOOD, row(3, "ch_2", "<c r=\"B3\"><f>B2*2</f><v>90</v></c>"))))
                 .startsWith("workbook_unsupported line 3: cell B3 is a formula");
         assertThat(rejection(new Workbook(HEADER, GOOD.replace("<row", "<row hidden=\"1\""))))
@@ -83,7 +83,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void unsupported_or_corrupt_file_error_explains_fix() throws IOException {
+    void unsupported_or_corrupt_file_is_rejected_with_a_helpful_message() throws IOException {
         byte[] good = new Workbook(HEADER, GOOD).bytes();
         // The checksum follows 16 bytes after the start of a part's entry in the directory.
         byte[] wrongChecksum = good.clone();
@@ -156,7 +156,7 @@ class ExcelFileTest {
 
     @Test
     @Tag("slow")
-    void rejects_workbook_with_oversized_shared_strings() throws IOException {
+    void rejects_workbook_with_too_much_text() throws IOException {
         assertThat(rejection(withTexts(("<si><t>" + "a".repeat(100_000) + "</t></si>").repeat(520))))
                 .contains(TOO_LARGE);
     }

@@ -35,7 +35,7 @@ class ExportKindsIT {
     private final Shop shop = Shop.at(STACK, SHOP.caller());
 
     @Test
-    void batch_refunds_each_ticket_but_skips_payment_that_was_already_refunded() {
+    void batch_can_refund_two_items_of_one_payment() {
         var file = new StringBuilder("Payment,Ticket\n");
         List<String> orders =
                 IntStream.range(0, 5).mapToObj(i -> "pi_two_tickets_" + i).toList();
@@ -96,7 +96,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void batch_from_adyen_export_skips_refused_cancelled_and_already_refunded_payments() throws InterruptedException {
+    void batch_from_an_adyen_export_skips_payments_that_should_not_be_refunded() throws InterruptedException {
         FakeProvider adyen = SharedStack.OTHERS.get("adyen");
         List<String> ids = IntStream.range(0, 4)
                 .mapToObj(i -> adyen.paymentId(4_900_001 + i))
@@ -160,7 +160,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void reuploaded_batch_still_warns_if_refund_exceeds_amount_in_original_file()
+    void warning_about_an_excessive_refund_is_repeated_when_the_batch_is_uploaded_again()
             throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
         ShopBatch export = ShopBatch.upload(

@@ -88,7 +88,7 @@ class ExportTest {
     }
 
     @Test
-    void row_whose_amount_comes_from_column_needs_its_own_operation_key() throws IOException {
+    void rows_that_specify_their_own_amounts_need_distinct_operation_keys() throws IOException {
         byte[] file = "id,Amount,Currency\nch_1,45.00,eur\n".getBytes(UTF_8);
         String result = "operation_key,payment_id,amount,currency,code\nk,p,45.00,EUR,key_repeated\nl,p,45.00,EUR,\n";
 
@@ -113,7 +113,7 @@ class ExportTest {
     }
 
     @Test
-    void rows_of_same_payment_share_one_refund_unless_item_column_differs() throws IOException {
+    void rows_for_one_payment_become_one_refund_unless_they_are_for_different_items() throws IOException {
         byte[] tickets = "id,Ticket\nch_1,ann@example.com\nch_1,bob@example.com\n".getBytes(UTF_8);
         String each = STRIPE + "&amount=20.00&currency=EUR";
 
@@ -147,7 +147,7 @@ class ExportTest {
     }
 
     @Test
-    void row_is_rejected_if_its_currency_differs_from_fixed_refund_amount() throws IOException {
+    void row_is_rejected_if_its_currency_differs_from_the_currency_of_the_batch() throws IOException {
         assertThat(read(
                         "id,Currency\nch_1,eur\nch_2,gbp\n",
                         STRIPE + "&amount=20&currency=eur&currency_column=Currency"))
@@ -197,7 +197,7 @@ class ExportTest {
             id,operation_key   | &reason=x                        | has an operation_key column
             ch_3MtwBwLkd,45.00 | &provider_payment_id_column=ch_3MtwBwLkd | the first row looks like a payment
             """)
-    void invalid_column_mapping_error_explains_fix(String header, String change, String fix) {
+    void invalid_column_mapping_is_rejected_with_a_helpful_message(String header, String change, String fix) {
         assertThatThrownBy(() -> read(header + "\nch_1,5\n", ALL + change))
                 .hasMessageContaining(fix)
                 .hasFieldOrPropertyWithValue("code", BatchProblem.MAPPING_INVALID);
@@ -256,7 +256,7 @@ class ExportTest {
             id;Amount;Currency | ch_1;n/a;eur      |
             id;Seats           | ch_1;2            |
             """)
-    void full_refund_row_remembers_payment_amount_shown_in_file(String header, String row, Long shownMinor)
+    void payment_amount_is_read_from_the_file_for_a_full_refund(String header, String row, Long shownMinor)
             throws IOException {
         assertThat(Exports.parse((header + "\n" + row + "\n").getBytes(UTF_8), ALL))
                 .extracting("request.export")
@@ -264,7 +264,7 @@ class ExportTest {
     }
 
     @Test
-    void reuploaded_result_file_keeps_amount_and_refund_status_of_original_file() throws IOException {
+    void facts_from_the_original_export_are_preserved_in_the_result_file() throws IOException {
         byte[] file =
                 "id,Ticket,Amount,Currency,Status\nch_1,1,45.00,eur,Paid\nch_1,2,45.00,eur,Refunded\n".getBytes(UTF_8);
         String tickets = STRIPE + "&amount=20&currency=EUR&item_column=Ticket&customer_column=Ticket";

@@ -47,7 +47,7 @@ class GatewayOutageIT {
     private BatchScene scene;
 
     @Test
-    void after_outage_only_mollie_refunds_with_unknown_outcome_need_review() throws Exception {
+    void provider_outage_requires_manual_review_for_mollie_but_not_for_stripe() throws Exception {
         try (FakeProvider stripeFake = new FakeStripe();
                 FakeProvider mollieFake = new FakeMollie();
                 BatchScene started = new BatchScene(

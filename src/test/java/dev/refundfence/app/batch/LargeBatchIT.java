@@ -50,7 +50,7 @@ class LargeBatchIT {
     private BatchScene scene;
 
     @Test
-    void mistaken_batch_can_be_paused_cancelled_and_corrected() throws Exception {
+    void batch_with_wrong_amounts_can_be_stopped_and_corrected() throws Exception {
         String prefix = "REFUNDS_PROVIDERS_" + PROVIDER.toUpperCase(Locale.ROOT);
         Map<String, String> settings = Map.ofEntries(
                 Map.entry(prefix + "_REQUESTS_PER_SECOND", "" + LIMIT),

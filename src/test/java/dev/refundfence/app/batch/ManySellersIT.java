@@ -34,7 +34,7 @@ class ManySellersIT {
     private Path folder;
 
     @Test
-    void disconnected_or_underfunded_seller_does_not_block_other_sellers_refunds() throws IOException {
+    void problem_with_one_seller_does_not_block_refunds_for_other_sellers() throws IOException {
         try (var stripe = new FakeStripe();
                 var scene = new BatchScene(
                         folder,

@@ -72,7 +72,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void full_refund_is_rejected_for_payment_with_several_capture_rows() throws IOException {
+    void full_refund_is_rejected_if_the_file_shows_several_captures_of_the_payment() throws IOException {
         List<String> rows = List.of("P1,Settled,EUR,30.00\n", "P1,Settled,EUR,15.00\n");
 
         assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=all")).containsExactly("several_captures");
@@ -80,13 +80,13 @@ class PaymentRowsTest {
     }
 
     @Test
-    void refunded_row_is_flagged_even_if_uploader_selects_no_status_column() throws IOException {
+    void already_refunded_payment_is_detected_even_if_no_status_column_is_selected() throws IOException {
         assertThat(read(ADYEN_HEADER, List.of("P1,Refunded,EUR,45.00\n"), ADYEN + "&amount=20&status_column="))
                 .containsExactly("P1 20.00 EUR, refunded in file");
     }
 
     @Test
-    void rows_whose_ids_were_rounded_by_spreadsheet_are_rejected_separately() throws IOException {
+    void every_row_whose_id_was_rounded_by_a_spreadsheet_is_rejected() throws IOException {
         List<String> rows = List.of("8.51546E+15,Settled,EUR,45.00\n", "8.51546E+15,Settled,EUR,45.00\n");
 
         assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly("id_corrupted", "id_corrupted");
@@ -121,7 +121,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void paypal_refund_row_marks_sale_as_refunded() throws IOException {
+    void detects_already_refunded_payments_in_a_paypal_export() throws IOException {
         List<String> rows = List.of(
                 "Payment Refund,Completed,USD,-20.00,R1,T1,Debit\n",
                 "Website Payment,Completed,USD,60.00,T1,,Credit\n",
@@ -134,7 +134,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void mollie_refund_row_marks_payment_as_refunded() throws IOException {
+    void detects_already_refunded_payments_in_a_mollie_export() throws IOException {
         List<String> rows = List.of("tr_1,45.00,paid,Ann,45.00\n", "tr_1,-20.00,paid,Ann,-20.00\n");
 
         assertThat(read(

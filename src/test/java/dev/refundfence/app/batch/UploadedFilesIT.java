@@ -42,7 +42,7 @@ class UploadedFilesIT {
     private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
 
     @Test
-    void submit_command_previews_file_pays_valid_rows_and_accepts_corrections() throws IOException {
+    void valid_rows_are_paid_and_invalid_rows_can_be_corrected_and_resubmitted() throws IOException {
         Path file = file(
                 line("upload_1", "all", "=1+1"), line("upload_2", "12,50", "late,=2+2"), line("upload_3", "1.500", ""));
 
@@ -98,7 +98,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void row_is_not_paid_if_only_other_warnings_were_confirmed() throws IOException {
+    void row_with_a_warning_is_not_paid_unless_that_warning_is_confirmed() throws IOException {
         assertThat(refunds("submit", "--yes", file(line("has_money", "20", ""))))
                 .endsWith("exit 0");
         Path file = file(
@@ -121,7 +121,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void cancelled_row_of_batch_file_is_not_reported_as_unpaid() throws IOException {
+    void cancelled_refund_does_not_make_the_submit_command_fail() throws IOException {
         Path file = file(line("kept", "5", ""), line("voucher", "5", ""));
         refunds("submit", file);
 
@@ -154,7 +154,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void retrying_unpaid_rows_does_not_overwrite_earlier_result_file() throws IOException {
+    void retrying_unpaid_rows_does_not_overwrite_the_results_of_the_first_run() throws IOException {
         Path file =
                 file(line("again_1", "5", ""), line("again_2", "1.500", ""), "again_3;stripe;pi_again_3;;5;;EUR\r\n");
         String first = refunds("submit", "--yes", file);
@@ -190,7 +190,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void uploading_two_files_listing_same_payments_refunds_each_once() throws IOException {
+    void payment_listed_in_two_files_is_refunded_only_once() throws IOException {
         List.of("pi_export_1", "pi_export_2").forEach(payment -> SharedStack.STRIPE.capture(payment, 8_000, "eur"));
         String declined = SharedStack.STRIPE.addFailedCharge("pi_export_1");
         Path export = Files.writeString(folder.resolve("export.csv"), """
@@ -269,7 +269,7 @@ class UploadedFilesIT {
     }
 
     @Test
-    void caller_pauses_resumes_and_cancels_batch() throws IOException {
+    void caller_can_pause_and_resume_and_cancel_a_batch() throws IOException {
         Path file = file(line("by_api", "5", ""));
         String path = "/v1/batches/" + id(refunds("submit", file));
 

@@ -34,7 +34,7 @@ class DisputeClosingIT {
     }
 
     @Test
-    void two_operators_close_dispute_missing_its_final_webhook() throws InterruptedException {
+    void operators_can_close_a_dispute_whose_final_webhook_never_arrived() throws InterruptedException {
         Purchase purchase = chargedBack();
         purchase.fake().dispute(purchase.id(), "CHARGEBACK_REVERSED");
         assertThat(providersPage()).doesNotContain(purchase.id());

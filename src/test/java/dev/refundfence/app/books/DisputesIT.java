@@ -63,7 +63,7 @@ class DisputesIT {
     }
 
     @Test
-    void lost_dispute_reported_by_shop_and_stripe_is_deducted_once() {
+    void lost_dispute_is_deducted_only_once_even_if_both_the_shop_and_stripe_report_it() {
         takes("told");
         String path = "/v1/payments/told/dispute";
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp_told\",\"lost_minor\":100}";

@@ -75,7 +75,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, needs_response, lost", "adyen, CHARGEBACK, SECOND_CHARGEBACK"})
-    void refund_delayed_by_much_smaller_dispute_is_sent_after_losing_it(String provider, String open, String lost)
+    void losing_a_small_dispute_does_not_prevent_a_much_larger_refund(String provider, String open, String lost)
             throws InterruptedException {
         Purchase purchase = Purchase.at(provider, 20_000);
         purchase.fake().limitDisputeTo(purchase.id(), 2_000);

@@ -89,7 +89,7 @@ class PaymentBalanceIT {
 
     /** One operator may refund and decide up to 50.00 CHF alone. */
     @Test
-    void operator_cannot_mark_unapproved_refund_paid_using_forged_settlement_file() throws IOException {
+    void operator_cannot_bypass_approval_with_a_forged_settlement_file() throws IOException {
         PaymentScene payment = captured("alone", 10_000, "CHF");
         payment.operatorAsks(6_000);
 
@@ -104,7 +104,7 @@ class PaymentBalanceIT {
 
     /** This shop's daily limit is the payment's amount. */
     @Test
-    void rejecting_operators_refund_request_frees_amount_for_shops_refund() {
+    void rejecting_a_refund_request_makes_its_amount_refundable_again() {
         try (Shop limited = Shop.at(STACK, "limited")) {
             PaymentScene payment =
                     captured(new PaymentScene(limited, "limited", "withdrawn", new Money(10_000, "EUR")));
@@ -124,7 +124,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void bounced_refund_cannot_be_paid_manually_if_payment_is_disputed() {
+    void manual_payout_is_rejected_if_the_payment_is_disputed() {
         PaymentScene payment = captured("contested_refund", 8_400, "EUR");
         payment.refund(8_400, "succeeded");
         payment.dispute("created", "needs_response");
@@ -142,7 +142,7 @@ class PaymentBalanceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"charge_already_refunded", "charge_disputed"})
-    void rejects_manual_payout_once_stripe_reports_customer_refunded(String code) {
+    void manual_payout_is_rejected_if_stripe_says_the_customer_already_has_the_money(String code) {
         PaymentScene payment = captured(code, 5_600, "EUR");
         boolean disputed = code.equals("charge_disputed");
         STRIPE.rejectNext(payment.atStripe(), "\"code\":\"" + code + "\"");
@@ -166,7 +166,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void uncaptured_amount_that_stripe_lists_as_refund_is_not_deducted() {
+    void uncaptured_part_of_a_payment_is_not_counted_as_a_refund() {
         PaymentScene payment = registered(scene("partial", 9_000, "EUR"));
         STRIPE.capturePartWithRestAsRefund(payment.atStripe(), 9_000, 16_000, "eur");
 
@@ -178,7 +178,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void unconfirmed_chargeback_in_settlement_file_reduces_refundable_balance() throws IOException {
+    void chargeback_known_only_from_a_settlement_file_reduces_the_refundable_balance() throws IOException {
         // Until the fake knows the payment, its reads answer nothing.
         PaymentScene payment = registered(scene("reported", 4_700, "EUR"));
         Path report = Files.writeString(folder.resolve("report.csv"), """
@@ -216,7 +216,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void refund_awaiting_bank_details_shows_reason_and_deadline() {
+    void pending_refund_shows_what_it_is_waiting_for() {
         PaymentScene payment = captured("konbini", 6_400, "JPY");
         STRIPE.setInitialStatus(payment.atStripe(), "requires_action");
         String waits = "waits for the customer's bank details until 2027-01-15T08:00:00Z";

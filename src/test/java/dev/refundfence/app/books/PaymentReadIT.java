@@ -69,7 +69,7 @@ class PaymentReadIT {
     }
 
     @Test
-    void webhooks_for_another_account_or_mode_are_stored_as_unmatched() {
+    void webhook_for_a_different_stripe_account_is_stored_but_not_linked_to_a_refund() {
         STRIPE.capture("pi_ofseller", 3_000, "eur");
         STRIPE.refundInDashboard("pi_ofseller", 3_000);
         long orphans = SHOP.observationsOfNoRefund();

@@ -87,7 +87,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void refund_paid_in_another_currency_is_recorded_in_that_currency() {
+    void refund_paid_in_an_unexpected_currency_is_recorded_in_that_currency() {
         STRIPE.showRefundsInCurrency("pi_rupees", "inr");
         refund("rupees", "manual_review");
         OPERATORS.awaitRest(SHOP, CALLER, "rupees");

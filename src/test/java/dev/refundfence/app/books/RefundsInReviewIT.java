@@ -16,7 +16,7 @@ class RefundsInReviewIT {
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
 
     @Test
-    void refund_exceeding_balance_is_sent_once_earlier_dashboard_refund_fails() throws InterruptedException {
+    void refund_blocked_by_a_dashboard_refund_is_sent_when_the_dashboard_refund_fails() throws InterruptedException {
         Purchase purchase = inReviewBesideDashboardRefund();
 
         purchase.fake().failAllRefunds(purchase.id());

@@ -31,7 +31,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void refund_requested_during_dispute_is_sent_only_if_we_win(String result, String state, long paid)
+    void refund_of_a_disputed_payment_is_sent_only_if_we_win_the_dispute(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         purchase.reportDispute("needs_response");
@@ -46,7 +46,7 @@ class RequestOutcomesIT {
 
     @ParameterizedTest
     @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
-    void refund_goes_on_hold_when_stripe_decline_reveals_dispute(String result, String state, long paid)
+    void refund_is_put_on_hold_if_stripe_declines_it_because_of_a_dispute(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"charge_disputed\"");
@@ -92,7 +92,7 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void failed_refund_requested_by_operator_stays_in_inbox_until_marked_handled() {
+    void failed_refund_is_listed_at_the_desk_until_it_is_marked_as_handled() {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.rejectNext(purchase.id(), "\"code\":\"expired_card\"");
         String key = purchase.key("return");
@@ -120,7 +120,7 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void rejects_request_whose_operation_key_is_also_among_its_earlier_refunds() {
+    void rejects_a_refund_request_that_lists_itself_as_a_past_refund() {
         Purchase purchase = Purchase.at("adyen");
 
         Response answer = SHOP.post(

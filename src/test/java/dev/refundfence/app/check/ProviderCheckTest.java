@@ -71,7 +71,7 @@ class ProviderCheckTest {
         "mollie, SIGNS_WRONGLY, WEBHOOK",
         "adyen, SENDS_NO_WEBHOOKS, WEBHOOK"
     })
-    void misbehaving_provider_fails_exactly_the_expected_checks(String name, ContractViolation breach, String broken)
+    void each_kind_of_provider_misbehavior_is_detected(String name, ContractViolation breach, String broken)
             throws Exception {
         assertThat(with(Verdict.BROKEN, check(name, breach)))
                 .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());

@@ -31,7 +31,7 @@ class CallerCommandsTest {
     }
 
     @Test
-    void reads_api_credentials_from_environment_and_names_missing_variables() {
+    void reads_api_credentials_from_environment_variables() {
         CallerLogin login = CallerLogin.find(
                 Map.of("REFUNDS_URL", "https://refunds/", "REFUNDS_CALLER", "web-shop", "REFUNDS_SECRET", "secret"),
                 home);

@@ -28,7 +28,7 @@ class OperatorLoginTest {
     }
 
     @Test
-    void missing_setting_error_explains_fix() {
+    void error_message_says_which_variable_to_set_if_the_password_is_missing() {
         assertThatThrownBy(() -> OperatorLogin.find(Map.of("REFUNDS_OPERATOR", "ann"), noStack))
                 .hasMessageContaining("Set REFUNDS_OPERATOR_PASSWORD");
     }

@@ -29,7 +29,7 @@ class StartFailureTest {
     }
 
     @Test
-    void error_for_port_in_use_lists_port_settings() {
+    void error_message_says_how_to_change_a_port_that_is_already_in_use() {
         assertThat(StartupException.findIn(wrap(new PortInUseException(8080))))
                 .get()
                 .satisfies(failure ->

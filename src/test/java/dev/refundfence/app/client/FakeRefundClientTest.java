@@ -17,7 +17,7 @@ class FakeRefundClientTest extends RefundClientSuite {
     private final FakeRefundClient fake = new FakeRefundClient();
 
     @Test
-    void refund_is_reported_as_paid_by_chargeback_when_dispute_is_lost() {
+    void refund_counts_as_paid_if_the_customer_gets_the_money_through_a_chargeback() {
         fake.dispute(id);
         fake.request(new NewRefund(id, id, new Money(3_000, "EUR")));
 

@@ -120,7 +120,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void workflow_code_uses_no_clock_threads_io_or_database() {
+    void workflow_code_uses_no_nondeterministic_apis() {
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".workflow")

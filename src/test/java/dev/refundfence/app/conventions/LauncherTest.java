@@ -103,7 +103,7 @@ class LauncherTest {
     }
 
     @Test
-    void install_command_deploys_to_maven_repository_only_if_one_is_given(@TempDir Path home) throws Exception {
+    void install_command_publishes_artifacts_only_if_a_repository_is_specified(@TempDir Path home) throws Exception {
         project(home, "echo maven $*");
 
         assertThat(in(home, "install -o")).contains(" -o install\n").endsWith("exit 0");
@@ -144,7 +144,7 @@ class LauncherTest {
     }
 
     @Test
-    void serve_command_gives_migration_password_only_to_migration_step(@TempDir Path home) throws Exception {
+    void password_for_database_migrations_is_not_passed_to_the_server(@TempDir Path home) throws Exception {
         project(home, "exit 0");
         for (String tool : List.of("java", "javac")) {
             script(
@@ -177,7 +177,7 @@ class LauncherTest {
     }
 
     @Test
-    void falls_back_to_installed_maven_if_download_fails(@TempDir Path home) throws Exception {
+    void uses_the_installed_maven_if_maven_cannot_be_downloaded(@TempDir Path home) throws Exception {
         project(home, "echo the installed one ran");
         script(home.resolve("mvnw"), "echo tried >>tries; exit 1");
 
@@ -197,7 +197,7 @@ class LauncherTest {
     }
 
     @Test
-    void empty_approval_threshold_variable_is_not_removed_from_environment(@TempDir Path home) throws Exception {
+    void empty_approval_threshold_is_not_treated_as_unset(@TempDir Path home) throws Exception {
         project(home, "echo \"[${REFUNDS_APPROVAL_ABOVE_EUR-unset}]\"");
 
         assertThat(in(home, "mvn", Map.of("REFUNDS_APPROVAL_ABOVE_EUR", ""))).endsWith("[]\nexit 0");

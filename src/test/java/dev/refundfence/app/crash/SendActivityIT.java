@@ -152,7 +152,7 @@ class SendActivityIT {
 
     /** The new run repeats the claim with a new id, and finds the refund taken. */
     @Test
-    void workflow_reset_just_before_provider_call_pays_refund_once() {
+    void resetting_the_workflow_just_before_the_provider_call_causes_no_duplicate_refund() {
         Refund refund = held.requestAndHold(Moment.BEFORE_REQUEST);
         var logs = new ProcessLogs(folder);
         long claims = logs.ended(refund.key(), "claim");
@@ -166,7 +166,7 @@ class SendActivityIT {
 
     /** A slow claim has its id from an earlier workflow task, so the new run gets the same fence, and repeats the send. */
     @Test
-    void workflow_reset_that_repeats_send_activity_pays_refund_once() {
+    void running_the_send_activity_again_after_a_reset_causes_no_duplicate_refund() {
         Refund refund = held.requestWithSlowClaimAndHold(Moment.BEFORE_REQUEST);
         double before = repeatedSends();
 

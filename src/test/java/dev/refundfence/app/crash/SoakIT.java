@@ -93,7 +93,7 @@ class SoakIT {
     }
 
     @Test
-    void refunds_stay_correct_through_process_kills_freezes_and_provider_faults() {
+    void refunds_stay_correct_despite_process_crashes_and_provider_faults() {
         survives(LENGTH, () -> {});
 
         ProcessLogs logs = new ProcessLogs(folder);

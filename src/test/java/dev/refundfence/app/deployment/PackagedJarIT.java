@@ -78,7 +78,7 @@ class PackagedJarIT {
     }
 
     @Test
-    void one_webhook_can_report_two_bounced_refunds_through_provider_plugin() {
+    void provider_plugin_can_handle_a_webhook_that_covers_two_refunds() {
         try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
             List<String> keys = List.of("paper-1", "paper-2");
             keys.forEach(key -> requestPaperRefund(shop, key));

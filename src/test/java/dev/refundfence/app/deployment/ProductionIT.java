@@ -230,7 +230,7 @@ class ProductionIT {
     }
 
     @Test
-    void clients_and_settlement_uploads_work_under_url_prefix(@TempDir Path folder) throws Exception {
+    void api_works_under_a_url_prefix(@TempDir Path folder) throws Exception {
         issuer.accounts.put("cli", new Account("cli@shop.example", BOTH));
         assertThat(new HttpRefundClient(URI.create(url), CALLER, SharedStack.SECRET + CALLER).status("none"))
                 .isEmpty();
@@ -258,7 +258,7 @@ class ProductionIT {
     }
 
     @Test
-    void same_person_cannot_approve_through_second_account() {
+    void operator_cannot_approve_their_own_request_by_using_a_second_account() {
         DeskBrowser.assumeInstalled();
         issuer.accounts.put("ann", new Account("ann@shop.example", BOTH));
         issuer.accounts.put("ann-admin", new Account("ANN@shop.example", BOTH));
@@ -286,7 +286,7 @@ class ProductionIT {
     }
 
     @Test
-    void refund_cannot_be_approved_after_requesting_operator_loses_role() {
+    void refund_cannot_be_approved_if_its_requester_has_lost_permission_to_request_it() {
         issuer.accounts.put("cat", new Account("cat@shop.example", BOTH));
         issuer.accounts.put("dan", new Account("dan@shop.example", BOTH));
         String approval = ask("cat", "orphaned");
@@ -318,7 +318,7 @@ class ProductionIT {
     }
 
     @Test
-    void rejects_access_token_with_wrong_issuer_signature_or_claims() throws JOSEException {
+    void rejects_invalid_access_tokens() throws JOSEException {
         issuer.accounts.put("tom", new Account("tom@shop.example", BOTH));
         List<Consumer<JwtClaimsSet.Builder>> faults = List.of(
                 claims -> claims.audience(List.of(AuthorizationServer.CLIENT)),

@@ -63,7 +63,7 @@ class BundlesTest {
     private static final String EXPRESSION = "\\$\\{(?:[^{}]|\\{[^{}]*})*+}";
 
     @Test
-    void english_and_chinese_messages_have_same_keys_placeholders_and_html() {
+    void chinese_messages_have_the_same_structure_as_english_ones() {
         assertThat(CHINESE.keySet()).containsExactlyInAnyOrderElementsOf(ENGLISH.keySet());
         ENGLISH.forEach((key, english) -> {
             String chinese = CHINESE.get(key);
@@ -211,7 +211,7 @@ class BundlesTest {
     }
 
     @Test
-    void only_html_from_message_bundles_is_rendered_unescaped() {
+    void templates_escape_everything_except_our_own_html_messages() {
         assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
                 .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
         assertThat(TEMPLATES).doesNotContain("[(");

@@ -213,7 +213,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void forms_hide_shops_and_pages_that_operator_cannot_access() {
+    void forms_do_not_list_shops_that_the_operator_cannot_access() {
         new Scene().fill("$payment");
 
         assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund/provider"))
@@ -222,7 +222,7 @@ class CallerAccessTest {
     }
 
     @Test
-    void operator_limited_to_some_callers_can_read_api_specification() {
+    void operator_restricted_to_some_shops_can_read_the_api_specification() {
         assertThat(outsider.get("/operator/v1/api-docs").status()).isEqualTo(200);
     }
 

@@ -64,7 +64,7 @@ class DeskCommonTasksIT {
 
     /** The shared stack lets one person refund 50.00 CHF of a payment. */
     @Test
-    void operator_refunds_order() {
+    void operator_can_refund_an_order() {
         scene.capture("18000", new Money(4_500, "CHF"));
 
         assertThat(search("pay-18000").assertAccessible().text())
@@ -114,7 +114,7 @@ class DeskCommonTasksIT {
     }
 
     @Test
-    void operator_resolves_twenty_refunds_in_review_for_same_reason() {
+    void operators_resolve_twenty_possible_duplicates_in_bulk() {
         List<String> keys =
                 IntStream.range(0, 20).mapToObj(i -> "return-" + (19000 + i)).toList();
         scene.refundedByHand(keys, AMOUNT);

@@ -62,7 +62,7 @@ class DeskDayIT {
 
     @Test
     @Order(1)
-    void inbox_page_announces_new_entries_without_reloading() {
+    void work_queue_page_announces_new_items_without_reloading() {
         ann.page.clock().install();
         assertThat(ann.open("/desk").assertAccessible().text()).contains("Nothing needs your attention");
         scene.wrongAmount("return-20418", new Money(24900, "EUR"), "Arrived damaged");
@@ -188,7 +188,7 @@ class DeskDayIT {
 
     @Test
     @Order(4)
-    void operators_can_empty_inbox_by_handling_every_entry() {
+    void operators_can_empty_their_work_queue() {
         scene.stripe.capture("pi_stranger", 500, "eur");
         scene.stripe.refundInDashboard("pi_stranger", 500);
         scene.tell("stranger", "");
@@ -268,7 +268,7 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void existing_session_loses_permissions_when_operators_role_is_reduced() {
+    void reducing_a_role_also_affects_an_operator_who_is_already_logged_in() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_0_ROLES_0", "viewer", "REFUNDS_OPERATORS_0_ROLES_1", "viewer"));
         restarted.start();
@@ -296,7 +296,7 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void password_change_ends_only_that_accounts_session() {
+    void changing_a_password_logs_out_only_that_user() {
         Instance restarted = scene.stack.addApplication(
                 Map.of("REFUNDS_OPERATORS_1_PASSWORD", "{noop}" + SharedStack.SECRET + "somebody-else"));
         restarted.start();

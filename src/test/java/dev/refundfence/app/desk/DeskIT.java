@@ -50,7 +50,7 @@ class DeskIT {
     }
 
     @Test
-    void decision_form_validates_amount_escapes_html_and_needs_second_operator() {
+    void decision_is_validated_and_then_waits_for_a_second_operator() {
         scene.wrongAmount("desk-paid", AMOUNT, SCRIPT);
         pageWith(ann, "desk-paid").assertAccessible().follow("desk-paid");
         assertThat(ann.text())
@@ -138,7 +138,7 @@ class DeskIT {
     }
 
     @Test
-    void approving_decision_that_was_replaced_meanwhile_has_no_effect() {
+    void approving_an_outdated_decision_has_no_effect() {
         scene.lowBalance("desk-stale", AMOUNT);
         decide(bob.open(scene.page("refund", "desk-stale")), "Mark as failed", SAVE);
         ann.open(scene.page("refund", "desk-stale"));
@@ -205,7 +205,7 @@ class DeskIT {
     }
 
     @Test
-    void operator_can_refund_difference_when_dashboard_refund_paid_only_part() {
+    void operator_can_refund_the_rest_after_a_partial_dashboard_refund() {
         scene.shop.allowSendsTo("stripe", false);
         try {
             scene.ask("jacket", new Money(3490, "EUR"), "Too small");
@@ -242,7 +242,7 @@ class DeskIT {
     }
 
     @Test
-    void refund_closed_as_duplicate_returns_to_inbox_if_dashboard_refund_fails() {
+    void refund_closed_as_a_duplicate_needs_review_again_if_the_original_fails() {
         scene.refundedByHand("return-40212", AMOUNT);
         assertThat(ann.open(scene.page("refund", "return-40212"))
                         .assertAccessible()
@@ -302,7 +302,7 @@ class DeskIT {
     }
 
     @Test
-    void refund_held_by_dispute_shows_reason() {
+    void refund_page_explains_that_a_dispute_is_holding_the_refund() {
         scene.shop.allowSendsTo("stripe", false);
         try {
             scene.ask("desk-held", AMOUNT, "never came");
@@ -339,7 +339,7 @@ class DeskIT {
     }
 
     @Test
-    void viewer_sees_no_buttons_and_cannot_forge_forms() {
+    void read_only_user_cannot_submit_forms() {
         scene.lowBalance("desk-viewed", AMOUNT);
         try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(scene.stack.applicationUrl())) {
             viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));

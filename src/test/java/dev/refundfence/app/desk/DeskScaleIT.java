@@ -187,7 +187,7 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void page_size_and_sql_query_count_stay_small_with_large_database() throws Exception {
+    void pages_stay_cheap_to_load_when_the_database_is_large() throws Exception {
         List<String> faults = new ArrayList<>();
         System.out.println("first ms | median ms |  KB | statements with few | with many | rows read | page");
         for (String page : pages()) {

@@ -27,7 +27,7 @@ class FormatsTest {
     private static final CurrentUser USER = new CurrentUser("ann", List.of(), ZoneOffset.UTC, Instant.EPOCH);
 
     @Test
-    void web_page_and_download_use_same_wording_for_settlement_discrepancies() {
+    void discrepancies_are_worded_the_same_on_screen_and_in_downloads() {
         for (DifferenceKind kind : DifferenceKind.values()) {
             assertThat(message("difference." + kind.word())).isEqualTo(kind.title());
             assertThat(message("explanation." + kind.word()))

@@ -57,7 +57,7 @@ class LanguageTest {
     }
 
     @Test
-    void english_error_detail_on_chinese_page_has_lang_attribute() {
+    void english_text_on_a_chinese_page_is_marked_as_english() {
         DeskClient ann = new DeskClient(desk.address, "ann", "zh-TW");
         DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 

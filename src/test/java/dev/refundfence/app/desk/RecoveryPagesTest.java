@@ -88,7 +88,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void data_lost_is_only_option_when_database_is_missing_commits() {
+    void operator_must_admit_data_loss_if_the_database_is_missing_commits() {
         setState("cause = 'commit_missing'");
 
         assertThat(desk.as("ann").open(PAGE).select("input[name=outcome]").eachAttr("value"))
@@ -149,7 +149,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void refunds_in_review_after_data_loss_can_be_sent_in_bulk() {
+    void operators_can_send_refunds_in_bulk_after_data_loss() {
         long refund = desk.store.accepted();
         setState("cause = 'commit_missing'");
 

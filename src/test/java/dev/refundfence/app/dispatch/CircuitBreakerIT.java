@@ -29,7 +29,7 @@ class CircuitBreakerIT {
     private Transactions transactions;
 
     @Test
-    void five_failed_provider_calls_pause_refunds_until_trial_call_succeeds() {
+    void refunds_pause_after_repeated_provider_failures_until_the_provider_recovers() {
         List<Purchase> unanswered = purchases(UnansweredSends.PAYMENTS_IN_A_ROW);
         List<Purchase> later = purchases(3);
         for (Purchase purchase : unanswered) {

@@ -39,7 +39,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void refunds_declined_for_low_adyen_balance_are_resent_after_operator_confirms_top_up()
+    void declined_refunds_are_resent_after_our_adyen_balance_is_topped_up()
             throws InterruptedException {
         List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
                 .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
@@ -102,7 +102,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void confirming_stripe_top_up_resends_declined_refunds_but_not_pending_ones() {
+    void only_declined_refunds_are_resent_after_our_stripe_balance_is_topped_up() {
         DeclineFixture rejected = unfunded("stripe", "rejected", 1_000);
         DeclineFixture failed = acceptedByStripe("failed");
         DeclineFixture queued = acceptedByStripe("pending");
@@ -128,7 +128,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void operator_retry_resends_refunds_declined_by_paypal() {
+    void declined_refunds_are_resent_after_our_paypal_balance_is_topped_up() {
         DeclineFixture scene = unfunded("paypal", "at-paypal", 3_000);
         assertThat(scene.awaitDecision()).isEqualTo(WAITS);
 

@@ -138,7 +138,7 @@ class RateLimitIT {
     }
 
     @Test
-    void immediate_and_queued_refunds_share_rate_limit() {
+    void burst_of_new_refunds_is_rate_limited() {
         // Only the sole open refund of a payment may start at once.
         refundsPerPayment = 1;
         ask("burst", BACKLOG);

@@ -157,7 +157,7 @@ class StuckRunTest {
 
     /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
     @Test
-    void other_workflow_whose_id_collides_by_letter_case_is_terminated() throws InterruptedException {
+    void terminates_a_conflicting_workflow_whose_id_differs_only_in_case() throws InterruptedException {
         scene.claimed(job);
         String twin = WorkflowIds.forRefund(key).toUpperCase(Locale.ROOT);
         start(twin, TaskQueues.REFUNDS);

@@ -64,7 +64,7 @@ class LateWorkerIT {
     private record Held(String name, RefundKey key, Fence fence) {}
 
     @Test
-    void worker_waking_after_takeover_stores_provider_response_but_cannot_complete_refund() {
+    void stale_worker_can_store_a_provider_response_but_cannot_complete_the_refund() {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
         var begun = (BeginCallResult.Begun) readPayment(held).get();

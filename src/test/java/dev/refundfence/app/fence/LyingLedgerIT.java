@@ -42,7 +42,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void refund_not_found_is_not_resent_if_providers_refunded_total_increased() {
+    void refund_is_not_resent_if_the_provider_shows_an_unexplained_refunded_amount() {
         String key = "hidden";
         asked(key, "webhook_never", "answer_500 times=1", "hide");
         shop.await("the stop", key, () -> shop.rejectedCalls(key).contains("send refunds_unexplained"));
@@ -122,7 +122,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void delayed_first_send_and_its_resend_pay_only_once() {
+    void refund_is_paid_once_even_if_a_delayed_request_arrives_after_the_retry() {
         asked("slow", "delay_before ms=60000 times=1");
         shop.awaitAttempt("slow", "send succeeded");
 
@@ -133,7 +133,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void refund_with_lost_response_ends_failed_when_provider_later_fails_it() {
+    void refund_that_fails_at_the_provider_is_marked_failed_despite_a_lost_response() {
         asked("pends-cut", "webhook_never", "cut_response times=1", "pend");
         shop.awaitAttempt("pends-cut", "reconcile pending");
 
@@ -167,7 +167,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void returned_refund_restores_refundable_balance() {
+    void refund_returned_by_the_bank_restores_the_refundable_balance() {
         asked("bounces", "cut_response times=1");
         succeeds("bounces");
 

@@ -82,7 +82,7 @@ class BatchUploadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"repeats\"", "\"may_be_paid\",\"\"", "null"})
-    void rejects_unknown_warning_name_and_lists_valid_names(String kinds) {
+    void confirming_an_unknown_type_of_warning_is_rejected(String kinds) {
         String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
 
         Response response = shop.post(path + "/start", null, "{\"digest\":\"x\",\"confirm\":[" + kinds + "]}");

@@ -133,7 +133,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void using_stripes_payment_id_shows_correct_id_only_to_payments_owner() {
+    void error_suggests_the_correct_payment_id_only_to_the_shop_that_owns_it() {
         Purchase order = Purchase.unregisteredAt("stripe");
         register("order-own-id", "stripe", order.id(), "EUR");
         var other = new IntakeClient(STACK.applicationUrl(), "cases", SharedStack.SECRET + "cases");

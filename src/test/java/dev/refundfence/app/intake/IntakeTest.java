@@ -72,7 +72,7 @@ class IntakeTest {
     }
 
     @Test
-    void post_and_get_return_same_refund_except_queue_position() {
+    void post_and_get_responses_describe_the_refund_in_the_same_way() {
         shop.pay(pay, 100);
         Response created = shop.refund(name, pay, 60);
 
@@ -96,7 +96,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void repeated_request_with_different_bulk_flag_keeps_original_value(boolean bulk) {
+    void repeating_a_request_cannot_change_its_bulk_flag(boolean bulk) {
         shop.pay(pay, 100);
         String body = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"bulk\":%s}";
 
@@ -140,7 +140,7 @@ class IntakeTest {
                 "'amount_minor':60,'currency':'dollars','reason':'Miller'",
                 "'amount_minor':60,'currency':'TWD','metadata':{'Miller':1}"
             })
-    void malformed_request_is_stored_without_its_free_text(String fields) {
+    void free_text_from_a_malformed_request_is_not_stored(String fields) {
         String body = ("{'payment_id':'" + pay + "'," + fields + "}").replace('\'', '"');
 
         assertThat(shop.post("/v1/refunds", name, body).brief()).isEqualTo("400 body_invalid");
@@ -180,7 +180,7 @@ class IntakeTest {
     }
 
     @Test
-    void rejects_dispute_whose_lost_amount_is_null() {
+    void rejects_a_lost_dispute_with_a_null_amount() {
         shop.pay(pay, 100);
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp-1\",\"lost_minor\":null}";
 
@@ -207,7 +207,7 @@ class IntakeTest {
     }
 
     @Test
-    void registering_payment_again_succeeds_after_its_provider_is_removed_from_configuration() {
+    void repeating_a_payment_registration_succeeds_after_the_provider_is_removed() {
         shop.pay(pay, 100);
         fixture.sql
                 .sql("UPDATE payments SET provider = 'former' WHERE payment_id = ?")
@@ -326,7 +326,7 @@ class IntakeTest {
     }
 
     @Test
-    void search_by_provider_refund_id_finds_only_callers_own_refunds() {
+    void search_does_not_find_refunds_of_another_caller() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 1);
         shop.refund(name + "b", pay, 1);
@@ -364,7 +364,7 @@ class IntakeTest {
     }
 
     @Test
-    void cancel_arriving_before_request_cancels_refund() {
+    void refund_can_be_cancelled_before_it_is_requested() {
         shop.pay(pay, 100);
         String cancel = "/v1/refunds/" + name + "/cancel";
 
@@ -441,7 +441,7 @@ class IntakeTest {
     }
 
     @Test
-    void retry_during_database_outage_gets_503_and_advice_to_retry() {
+    void database_outage_returns_503_with_advice_to_retry() {
         shop.pay(pay, 100);
 
         Response first = fixture.losingDatabase(() -> shop.refund(name, pay, 60));
@@ -468,7 +468,7 @@ class IntakeTest {
         "/v1/refunds, {, body_invalid",
         "/v1/refunds?a=1, {}, parameter_invalid"
     })
-    void invalid_signed_request_is_rejected_as_replay_when_sent_again(String path, String body, String code) {
+    void replay_protection_also_covers_invalid_requests(String path, String body, String code) {
         HttpRequest.Builder request =
                 shop.signed("POST", path, name, body).setHeader("Content-Type", "application/json");
 

@@ -151,7 +151,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void small_refund_from_months_ago_does_not_make_new_refund_need_review(boolean isDeclared, long minor)
+    void small_old_refund_does_not_make_a_new_refund_look_like_a_duplicate(boolean isDeclared, long minor)
             throws InterruptedException {
         Order ticket = Order.captured("stripe", 12_000);
         ticket.refundedDaysAgo(200, 1_500);
@@ -163,7 +163,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void refund_listed_as_already_paid_in_same_request_is_not_sent() {
+    void refund_is_not_sent_if_the_request_says_it_was_already_paid() {
         Order order = Order.captured("adyen", 10_000);
         String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
 
@@ -173,7 +173,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void refund_needs_review_if_previous_system_just_refunded_same_amount(String provider) throws InterruptedException {
+    void refund_needs_review_if_the_legacy_system_just_refunded_an_equal_amount(String provider) throws InterruptedException {
         Order order = Order.captured(provider, 10_000);
         order.register(10_000);
         String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
@@ -206,7 +206,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, true", "stripe, false", "adyen, true"})
-    void second_capture_can_be_refunded(String provider, boolean isRegisteredAgain) throws InterruptedException {
+    void payment_captured_in_two_parts_can_be_refunded_from_both(String provider, boolean isRegisteredAgain) throws InterruptedException {
         Order order = Order.captured(provider, 4_000);
         order.fake().captureFirstPart(order.id, 4_000, 10_000, "EUR");
         assertThat(order.register(4_000).status()).isEqualTo(201);
@@ -229,7 +229,7 @@ class RefundHistoryIT {
     // One call, and other forms of an id
 
     @Test
-    void refund_by_charge_id_registers_payment_only_once() throws InterruptedException {
+    void stripe_charge_id_and_payment_intent_id_refer_to_the_same_payment() throws InterruptedException {
         Order order = Order.captured("stripe", 5_000);
 
         Response byCharge = requestWith(CLIENT, order.key("charge"), onlyId(FakeStripe.chargeOf(order.id)));
@@ -255,7 +255,7 @@ class RefundHistoryIT {
     // Corrections
 
     @Test
-    void payment_currency_and_id_can_be_corrected_until_refund_is_sent() throws InterruptedException {
+    void payment_details_can_be_corrected_until_a_refund_is_sent() throws InterruptedException {
         Order order = Order.captured("stripe", 10_000);
         Order other = Order.captured("stripe", 10_000);
         CLIENT.put("/v1/payments/" + order.name(), other.body(100).replace("EUR", "USD"));
@@ -313,7 +313,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void registering_payment_again_without_its_earlier_refunds_keeps_them_deducted() {
+    void registering_a_payment_again_does_not_erase_its_imported_refunds() {
         Order order = Order.captured("adyen", 10_000);
         order.register(10_000, "{\"amount_minor\":3000}", "{\"amount_minor\":2000}");
 

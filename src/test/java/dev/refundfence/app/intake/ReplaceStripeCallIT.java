@@ -165,7 +165,7 @@ class ReplaceStripeCallIT {
         "confirm_succeeded, false, 1, succeeded",
         "confirm_succeeded, true,  1, succeeded"
     })
-    void shop_records_match_stripe_after_review_of_possible_duplicate(
+    void shop_and_stripe_agree_after_a_possible_duplicate_is_reviewed(
             String resolution, boolean isShopsWebhookLate, int payouts, String state) throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();
@@ -250,7 +250,7 @@ class ReplaceStripeCallIT {
     }
 
     @Test
-    void shop_records_refund_twice_if_its_webhook_handler_does_not_skip_ours() throws IOException {
+    void shop_counts_a_refund_twice_if_it_does_not_filter_stripe_webhooks() throws IOException {
         open(codeAfter() + webhookThatSkipsNothing());
         String payment = payment("our response is lost");
         // Here Stripe's webhook comes last.

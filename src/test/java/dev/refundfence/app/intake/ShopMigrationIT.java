@@ -75,7 +75,7 @@ class ShopMigrationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void shop_can_adopt_leave_and_readopt_service_without_duplicate_refunds(String provider) throws Exception {
+    void switching_to_refund_fence_and_back_causes_no_duplicate_refunds(String provider) throws Exception {
         try (var shop = new MovingShop(provider, 60, RECORDS, folder)) {
             shop.connectWebhooksAndLoad();
             shop.switchOver();

@@ -64,7 +64,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void current_state_is_returned_if_wait_times_out_or_header_is_invalid() {
+    void long_poll_returns_the_current_state_on_timeout_or_an_invalid_header() {
         shop.pay(key, 100);
 
         assertThat(summary(request("wait=1"))).isEqualTo("201 ready  wait=1");
@@ -80,7 +80,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void long_polling_requests_share_one_query_and_return_if_it_fails() {
+    void long_polling_requests_share_a_single_database_query() {
         try (WaitingRequests waiting = withoutDatabase(2)) {
             waiting.poll();
             assertThat(connections).as("while nobody waits").hasValue(0);

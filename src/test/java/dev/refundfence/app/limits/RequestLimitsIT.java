@@ -61,7 +61,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void repeated_headers_count_toward_one_size_limit() {
+    void header_size_limit_cannot_be_evaded_by_repeating_the_header() {
         String half = "Signature: " + "a".repeat(1_024);
 
         assertThat(RawRequest.call(STACK.ledger().url(), "GET /ledger/v1/debits/x/refunds", half, half))
@@ -141,7 +141,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void requests_with_logged_out_cookie_do_not_use_up_operators_concurrency_limit() {
+    void requests_from_an_ended_session_cannot_block_the_operator() {
         String ended = RawRequest.session(URL, ANN);
         RawRequest.submit(URL, "/desk/logout", ended, "");
         String current = RawRequest.session(URL, ANN);

@@ -147,7 +147,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void gauges_report_unmatched_webhooks_undeliverable_events_and_paused_providers() {
+    void gauges_report_problems_with_events_and_providers() {
         scene.accepted();
         new EvidenceInbox(scene.transactions)
                 .store(
@@ -172,7 +172,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void database_outage_removes_backlog_gauges_but_keeps_request_counters() {
+    void backlog_gauges_disappear_during_a_database_outage() {
         scene.accepted();
         gauges.refresh();
         assertThat(value("refund.database.up")).isEqualTo(1);

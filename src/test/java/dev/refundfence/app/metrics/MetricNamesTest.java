@@ -132,7 +132,7 @@ class MetricNamesTest {
     }
 
     @Test
-    void dashboards_alerts_and_docs_use_existing_metrics() {
+    void monitoring_files_and_docs_mention_only_metrics_that_exist() {
         Set<String> there = found(SERIES, REGISTRY.scrape());
         List<Path> speaking = List.of(
                 ALERTS,

@@ -31,7 +31,7 @@ class RefundMetricsTest {
     private final RefundScene scene = new RefundScene();
 
     @Test
-    void request_counter_counts_accepted_and_conflicting_requests_but_not_retries() {
+    void repeated_request_is_not_counted_twice() {
         scene.payment("pay-1");
 
         scene.ask("r-1", "pay-1", 1500);
@@ -75,7 +75,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void normal_worker_does_not_increment_blocked_write_counter() {
+    void write_by_the_current_worker_is_not_counted_as_stale() {
         Fence fence = scene.sending();
 
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
@@ -86,7 +86,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void retry_overridden_by_known_success_does_not_increment_blocked_write_counter() {
+    void completing_a_refund_instead_of_retrying_it_is_not_counted_as_a_stale_write() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
@@ -129,7 +129,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void records_refund_duration_and_counts_returned_refunds() {
+    void refund_duration_is_recorded_once_even_if_the_bank_returns_the_refund() {
         Fence fence = scene.sending();
         scene.change(fence.jobId(), "created_at = created_at - INTERVAL 1 HOUR");
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));

@@ -67,7 +67,7 @@ class RunbookTest {
     }
 
     @Test
-    void alert_rules_cover_every_payment_problem_and_name_only_existing_reasons() {
+    void every_type_of_payment_problem_has_an_alert() {
         List<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS)).stream()
                 .flatMap(either -> Stream.of(either.split("\\|")))
                 .toList();

@@ -94,7 +94,7 @@ class PasswordAuthenticatorTest implements TimeMeter {
     }
 
     @Test
-    void guessing_from_other_addresses_does_not_lock_out_operator() {
+    void attacker_guessing_passwords_cannot_lock_out_an_operator() {
         login("ann", "right", "10.0.0.1");
         assertThat(login("ann", "wrong", "10.0.0.1")).isEqualTo("401");
         IntStream.range(0, 50).forEach(n -> login("ann", "wrong", "10.1.0." + n));

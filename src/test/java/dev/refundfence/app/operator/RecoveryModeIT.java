@@ -44,7 +44,7 @@ class RecoveryModeIT {
     }
 
     @Test
-    void recovery_mode_fails_its_own_health_check_but_not_liveness_or_readiness() {
+    void service_reports_recovery_mode_but_stays_live_and_ready() {
         // No command, so that only the periodic check can tell the instance.
         new OperatorProbe(stack)
                 .owner()

@@ -96,7 +96,7 @@ class UnnecessaryReviewIT {
 
     @ParameterizedTest(name = "its webhook arrived: {0}")
     @ValueSource(booleans = {true, false})
-    void small_earlier_dashboard_refund_does_not_make_new_refund_need_review(boolean webhookArrived)
+    void small_dashboard_refund_does_not_make_a_large_refund_look_like_a_duplicate(boolean webhookArrived)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         STRIPE.refundInDashboard(purchase.id(), 500);
@@ -155,7 +155,7 @@ class UnnecessaryReviewIT {
     }
 
     @Test
-    void lost_mollie_request_is_looked_up_automatically() {
+    void operator_can_mark_a_lost_mollie_request_as_unpaid_after_two_hours() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake().injectFaults(purchase.id(), FakeProvider.Fault.REQUEST_IS_LOST);
         purchase.ask("lost", 3_000);

@@ -42,7 +42,7 @@ class DeclineReasonsIT {
         refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
         reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear
         """)
-    void manual_payout_is_blocked_if_adyen_decline_suggests_already_refunded(String name, String reason, String state)
+    void manual_payout_is_blocked_if_adyen_may_have_refunded_the_customer_already(String name, String reason, String state)
             throws InterruptedException {
         DeclineFixture scene = rejectedByAdyen(name, reason);
         scene.age("2 HOUR");
@@ -121,7 +121,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void refund_above_what_mollie_can_refund_needs_review_and_shows_limit() {
+    void refund_needs_review_if_it_exceeds_what_mollie_can_refund() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");
@@ -165,7 +165,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void manually_repaying_voucher_share_does_not_reduce_amount_refundable_at_mollie() {
+    void repaying_a_voucher_manually_does_not_reduce_what_mollie_can_refund() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");

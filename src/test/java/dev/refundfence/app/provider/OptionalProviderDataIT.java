@@ -48,7 +48,7 @@ class OptionalProviderDataIT {
     private Claims claims;
 
     @Test
-    void paypal_subscription_refund_needs_review_after_equal_dashboard_refund() throws InterruptedException {
+    void possible_duplicate_refund_of_a_paypal_subscription_needs_review() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 3_000);
@@ -89,7 +89,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void unknown_refund_in_paypals_total_is_flagged_until_its_webhook_arrives() throws InterruptedException {
+    void paypal_dashboard_refund_is_flagged_as_unexplained_until_its_webhook_arrives() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 2_000);
@@ -108,7 +108,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void stalled_workers_unsent_refund_is_paid_even_if_paypal_lookup_is_impossible() {
+    void unsent_refund_is_paid_even_if_it_cannot_be_looked_up_at_paypal() {
         String sale = claimedByAStalledWorker();
 
         SHOP.updates

@@ -111,7 +111,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
-    void adyen_unknown_outcome_is_resolved_by_resending(FakeProvider.Fault fault) throws InterruptedException {
+    void adyen_refund_with_unknown_outcome_is_resent_and_paid_once(FakeProvider.Fault fault) throws InterruptedException {
         Scene scene = Scene.at("adyen", "asks-" + fault);
         scene.fake().injectFaults(scene.id, fault);
 
@@ -178,7 +178,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void unexplained_adyen_refund_failure_or_partial_chargeback_reversal_needs_review() throws InterruptedException {
+    void ambiguous_adyen_webhooks_need_review() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.signedEventJson("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
@@ -226,7 +226,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void paypal_payment_reversal_is_matched_to_dispute_once_dispute_is_lost() throws InterruptedException {
+    void reversed_paypal_payment_counts_as_unexplained_until_the_buyer_wins_the_dispute() throws InterruptedException {
         Scene scene = Scene.at("paypal", "taken");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -247,7 +247,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_refund_reversal_is_matched_by_our_key_when_reference_differs() throws InterruptedException {
+    void reversed_adyen_refund_is_identified_by_its_idempotency_key() throws InterruptedException {
         Scene scene = Scene.at("adyen", "reversal");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -266,7 +266,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void adyen_reversal_of_unknown_refund_triggers_check_of_payment() throws InterruptedException {
+    void payment_is_rechecked_when_adyen_reverses_an_unknown_refund() throws InterruptedException {
         Scene scene = Scene.at("adyen", "lost-key");
         String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
                 .value();
@@ -301,7 +301,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"012", "210", "120", "201"})
-    void repeated_adyen_chargeback_is_deducted_whatever_order_webhooks_arrive_in(String order)
+    void adyen_chargeback_webhooks_work_in_any_order(String order)
             throws InterruptedException {
         Scene scene = Scene.at("adyen", "chargeback-" + order);
         List<String> events = new ArrayList<>();

@@ -43,7 +43,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void refund_ends_unpaid_when_bank_debit_fails() {
+    void refund_fails_when_the_original_payment_fails_to_clear() {
         Purchase purchase = waitingForDebit("stripe", "processing");
 
         purchase.fake().showAsUncollected(purchase.id(), "requires_payment_method");
@@ -59,7 +59,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void batch_preview_uses_full_amount_of_payment_that_has_not_cleared() {
+    void batch_preview_treats_an_uncleared_payment_as_fully_refundable() {
         var file =
                 new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
         for (String amounts : List.of("100.00,all", ",all", "100.00,100.00")) {
@@ -157,7 +157,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void unrecognized_decline_makes_us_check_provider_for_other_refunds() {
+    void dashboard_refund_is_discovered_after_the_provider_declines_our_refund() {
         Purchase purchase = Purchase.at("mollie");
         purchase.fake()
                 .onceBeforeNextResponse(
@@ -175,7 +175,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void refund_pending_for_insufficient_funds_fails_when_stripe_cancels_it() throws InterruptedException {
+    void pending_refund_fails_when_stripe_cancels_it() throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
         SharedStack.STRIPE.setRefundReason(purchase.id(), "insufficient_funds");
         pending(purchase, "pending");

@@ -51,7 +51,7 @@ class ProviderFieldsIT {
     }
 
     @Test
-    void operators_can_resend_refund_without_reversing_stripe_connect_transfer() {
+    void operators_can_resend_a_refund_without_taking_money_back_from_the_seller() {
         SharedStack.STRIPE.reverseTransfer(purchase.id());
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":%s}}""";

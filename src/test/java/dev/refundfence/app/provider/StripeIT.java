@@ -83,7 +83,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void original_refund_is_found_when_resend_gets_already_refunded_error() {
+    void refund_succeeds_even_if_stripe_rejects_its_retry_as_already_refunded() {
         takes("resent");
         stripe.injectFaults("pi_resent", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_resent", 1);
@@ -100,7 +100,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void original_refund_is_found_when_resend_is_declined_as_too_large() {
+    void refund_succeeds_even_if_stripe_rejects_its_retry_as_too_large() {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_most", 1);
@@ -157,7 +157,7 @@ class StripeIT {
     }
 
     @Test
-    void webhook_arriving_before_stripes_response_and_again_later_is_recorded_once() {
+    void webhook_that_arrives_twice_is_recorded_once() {
         takes("early");
         stripe.onceBeforeNextResponse(
                 "pi_early", () -> assertThat(tells("early", "evt_early")).isEqualTo(204));
@@ -169,7 +169,7 @@ class StripeIT {
     }
 
     @Test
-    void succeeded_refund_ignores_old_pending_webhook_but_not_later_failure() {
+    void outdated_webhook_does_not_change_a_successful_refund() {
         takes("bounced");
         stripe.setInitialStatus("pi_bounced", "pending");
         asks("bounced");

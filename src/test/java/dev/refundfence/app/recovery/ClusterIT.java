@@ -166,7 +166,7 @@ class ClusterIT {
 
     @Test
     @Order(6)
-    void survives_killed_and_partitioned_instances() throws Throwable {
+    void survives_instances_being_killed_or_cut_off_from_the_network() throws Throwable {
         assertSurvives("a killed and a partitioned instance", () -> {
             second.kill();
             networkOfThird.forEach(router -> router.setPartitioned(true));
@@ -178,7 +178,7 @@ class ClusterIT {
 
     @Test
     @Order(7)
-    void queued_refunds_are_paid_once_despite_database_instance_and_temporal_failures() throws InterruptedException {
+    void queued_refunds_are_paid_once_despite_several_server_failures() throws InterruptedException {
         Installation.PROVIDERS.forEach(installation.operators::pause);
         IntStream.range(0, BACKLOG / 2).parallel().forEach(any -> installation.requestAtEachProvider(PARTIAL));
         int sendsAtTheEnd = installation.sends() + BACKLOG;
@@ -202,7 +202,7 @@ class ClusterIT {
 
     @Test
     @Order(8)
-    void forcing_new_mysql_cluster_from_replica_starts_recovery_mode() {
+    void forced_failover_to_a_mysql_replica_starts_recovery_mode() {
         MysqlNode primary = installation.primary();
         MysqlNode other = group.others(primary).getFirst();
         // The member has every commit, so only the group's new id shows that it was not elected.

@@ -85,7 +85,7 @@ class NoDataLossIT {
     }
 
     @Test
-    void sends_resume_after_a_restart_while_temporal_is_down() {
+    void refunds_resume_after_the_service_restarts_during_a_temporal_outage() {
         servers.temporal().kill();
         installation.requestAtEachProvider(PARTIAL);
         installation.awaitChecks(40);
@@ -102,7 +102,7 @@ class NoDataLossIT {
     }
 
     @Test
-    void sends_resume_after_temporal_loses_its_data() {
+    void refunds_resume_after_temporal_loses_its_data() {
         var load = new Load(installation, List.of(installation.client));
         try (load) {
             installation.awaitMoreSends(10);

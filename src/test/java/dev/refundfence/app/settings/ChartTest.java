@@ -107,7 +107,7 @@ class ChartTest {
             --set=networkPolicy.httpFrom[0].namespace=a   | httpFrom
             --set=podDisruptionBudget.minAvailable=half   | minAvailable
             """)
-    void schema_error_identifies_unknown_or_invalid_value(String argument, String name) throws Exception {
+    void error_says_which_helm_value_is_invalid(String argument, String name) throws Exception {
         assertThat(helm("template", argument)).contains("schema", name).endsWith("exit 1");
     }
 
@@ -125,7 +125,7 @@ class ChartTest {
     }
 
     @Test
-    void pods_run_unprivileged_and_only_migration_job_gets_migration_password() throws Exception {
+    void pods_get_only_the_privileges_and_secrets_they_need() throws Exception {
         Map<String, JsonNode> objects = rendered();
 
         assertThat(List.of(objects.get(JOB), objects.get(DEPLOYMENT))).allSatisfy(owner -> {

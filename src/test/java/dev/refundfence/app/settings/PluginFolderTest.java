@@ -13,7 +13,7 @@ class PluginFolderTest {
     @ParameterizedTest
     @NullAndEmptySource
     @ValueSource(strings = " ")
-    void empty_plugin_folder_variable_counts_as_unset(String configured) {
+    void blank_setting_selects_the_default_plugin_folder(String configured) {
         assertThat(InstalledProviders.pluginFolder(configured, new File("/app/refunds.jar")))
                 .isEqualTo(new File("/app/plugins"));
         assertThat(InstalledProviders.pluginFolder(configured, null)).isNull();

@@ -67,7 +67,7 @@ class RefundsPropertiesTest {
     }
 
     @Test
-    void missing_workflow_authentication_setting_is_an_error() {
+    void workflow_authentication_must_be_configured() {
         Map<String, String> settings = new HashMap<>(WORKING);
         settings.remove("refunds.workflow-authentication");
 
@@ -390,7 +390,7 @@ class RefundsPropertiesTest {
         "refunds.callers.shop, a group",
         "server.port, a whole number"
     })
-    void type_error_is_reported_without_printing_value(String key, String fix) {
+    void value_of_the_wrong_type_is_not_printed_in_the_error(String key, String fix) {
         assertThat(faults(Map.of(key, "very soon", "refunds.admission-timeout", "later", "refunds.sweep-every", "0s")))
                 .hasSize(3)
                 .anySatisfy(fault -> assertThat(fault)

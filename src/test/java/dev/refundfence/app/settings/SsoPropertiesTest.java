@@ -33,7 +33,7 @@ class SsoPropertiesTest {
     }
 
     @Test
-    void groups_map_to_roles_and_client_secret_is_not_printed() {
+    void sso_groups_are_mapped_to_operator_roles() {
         assertThat(bound().validate()).isEmpty();
         assertThat(bound().sso().rolesOf(List.of("sales", "treasury"))).containsExactly("approver");
         assertThat(bound().toString()).doesNotContain("hidden");
@@ -52,7 +52,7 @@ class SsoPropertiesTest {
         "refunds.sso.roles.admin, it, refunds.sso.roles must assign groups",
         "refunds.operators[0].roles, reviewer, refunds.operators[].person must be set"
     })
-    void unsafe_setting_error_explains_fix(String key, String value, String fault) {
+    void error_explains_how_to_fix_an_unsafe_setting(String key, String value, String fault) {
         settings.put(key, value);
 
         assertThat(bound().validate()).singleElement().asString().contains(fault);

@@ -77,7 +77,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void limits_for_acting_without_approval_need_both_payment_and_daily_amounts() {
+    void limit_per_payment_also_requires_a_limit_per_day() {
         set("refunds.operators[0].roles", "reviewer");
         set("REFUNDS_ALONE_PERPAYMENT_EUR", "5000");
         assertThat(errors()).singleElement().asString().contains("must list the same currencies");
@@ -175,7 +175,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void overridden_settings_and_cli_variables_are_not_reported_as_unknown() {
+    void legitimate_settings_are_not_reported_as_unknown() {
         set("refunds.db.user", "overridden");
         set("refunds.callers.shop.secrets[0]", "overridden");
         set("refunds.callers.shop.secrets[1]", "overridden");

@@ -67,7 +67,7 @@ class DailyReconciliationIT {
     }
 
     @Test
-    void refund_is_marked_returned_when_later_settlement_file_shows_it_failed() throws IOException {
+    void settlement_file_can_reveal_that_a_successful_refund_later_failed() throws IOException {
         capture("agreed");
         SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
         SHOP.awaitState("agreed", "succeeded");

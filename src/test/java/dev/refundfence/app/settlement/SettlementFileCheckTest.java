@@ -54,7 +54,7 @@ class SettlementFileCheckTest {
             """);
 
     @Test
-    void reads_stripes_negative_refund_amounts_and_report_period() throws IOException {
+    void parses_refunds_and_date_range_from_a_stripe_report() throws IOException {
         SettlementFileCheck check = check(SampleFormat.STRIPE);
 
         assertThat(lines(check))
@@ -194,7 +194,7 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @CsvSource({"STRIPE", "ADYEN", "PAYPAL"})
-    void warns_about_report_of_different_account(SampleFormat format) throws IOException {
+    void warns_if_the_report_is_for_the_wrong_account(SampleFormat format) throws IOException {
         assertThat(check(format, FILES.get(format).replace("Shop", "Other")).warning())
                 .contains("the file is for account 'Other'");
     }
@@ -221,7 +221,7 @@ class SettlementFileCheckTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
-    void rejects_other_providers_report_format_but_accepts_generic_csv(SampleFormat format) throws IOException {
+    void rejects_a_report_from_the_wrong_provider(SampleFormat format) throws IOException {
         SampleFormat other = format == SampleFormat.ADYEN ? SampleFormat.STRIPE : SampleFormat.ADYEN;
 
         assertThatIllegalArgumentException()

@@ -29,12 +29,12 @@ class DuplicateThresholdTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @Test
-    void much_smaller_earlier_refund_is_not_treated_as_duplicate_by_default() {
+    void by_default_a_large_refund_is_not_a_duplicate_of_a_small_one() {
         assertThat(beginSend(Map.of())).isInstanceOf(BeginCallResult.Begun.class);
     }
 
     @Test
-    void lowering_threshold_flags_refund_as_duplicate_of_much_smaller_one() {
+    void low_threshold_flags_a_large_refund_as_a_duplicate_of_a_small_one() {
         assertThat(beginSend(Map.of("refunds.duplicate-threshold-percent", "5")))
                 .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }

@@ -22,7 +22,7 @@ class LoadBalancerIT {
     private static final Stack STACK = SharedStack.STACK;
 
     @Test
-    void liveness_checks_background_tasks_but_not_dependencies() {
+    void liveness_probe_checks_background_tasks_but_not_database_or_temporal() {
         assertThat(RawRequest.call(STACK.applicationManagementUrl(), "GET /actuator/health/liveness", "Accept: */*"))
                 .startsWith("HTTP/1.1 200")
                 .contains("\"tasks\"")

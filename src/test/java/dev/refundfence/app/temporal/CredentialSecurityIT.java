@@ -56,7 +56,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void another_callers_secret_is_rejected() throws Exception {
+    void one_caller_cannot_impersonate_another() throws Exception {
         victim.captureAtLedger("loot-1", 1500, "TWD");
         RefundClient impostor = clientWithThiefsSecret("victim");
         NewRefund request = new NewRefund("loot-1", "loot-1", new Money(600, "TWD"));
@@ -108,7 +108,7 @@ class CredentialSecurityIT {
         "x, X-Nothing, 401 bearer_key_invalid",
         "'', X-Forwarded-For, 403 https_required"
     })
-    void bearer_token_works_only_over_https_and_for_its_owners_payments(String typo, String header, String answer) {
+    void bearer_token_requires_https_and_is_limited_to_one_caller(String typo, String header, String answer) {
         victim.capture("loot-5", 1500, "TWD");
 
         assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
@@ -172,7 +172,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void local_server_folder_is_owner_only_and_contains_no_admin_credentials() throws IOException {
+    void files_of_the_local_servers_do_not_expose_credentials() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SharedStack.FOLDER)))
                 .isEqualTo("rwx------");
         for (String server : List.of("mysql", "mariadb")) {

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 class SlotsTest {
 
     @Test
-    void concurrent_calls_per_provider_are_capped_by_rate_limit_and_timeouts() {
+    void rate_limit_determines_the_maximum_number_of_concurrent_provider_calls() {
         // Three seconds to connect, three to read, and the burst.
         assertThat(TemporalConfiguration.maxCallsInFlight(LedgerContract.DEFAULT, 100))
                 .isEqualTo(700);
@@ -22,7 +22,7 @@ class SlotsTest {
 
     /** Without this, all providers would share the SDK's default of 200 slots. */
     @Test
-    void worker_uses_configured_slot_count() {
+    void spring_registers_our_custom_temporal_worker_options() {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         new AnnotatedBeanDefinitionReader(beans).register(TemporalConfiguration.class);
         new ConfigurationClassPostProcessor().postProcessBeanDefinitionRegistry(beans);

@@ -124,7 +124,7 @@ class StartWorkflowIT {
     }
 
     @Test
-    void compressed_workflow_input_is_rejected_and_operation_key_stays_usable() {
+    void compressed_input_is_rejected_but_can_be_resent_uncompressed() {
         SHOP.capture("encoded", 8_400, "EUR");
         WorkflowClient withCodec = WorkflowClient.newInstance(
                 SHOP.temporal.getWorkflowServiceStubs(),
@@ -145,7 +145,7 @@ class StartWorkflowIT {
 
     @Test
     @Tag("slow")
-    void http_request_replaces_workflow_stuck_on_misspelled_task_queue() {
+    void workflow_on_the_wrong_task_queue_is_replaced_when_refund_is_requested_over_http() {
         assumeRealTemporal();
         SHOP.capture("misspelled", 8_400, "TWD");
         WorkflowStub stuck =
@@ -161,7 +161,7 @@ class StartWorkflowIT {
     }
 
     @Test
-    void resetting_failed_workflow_pays_refund_once_payment_is_registered() {
+    void failed_workflow_can_be_retried_after_its_missing_payment_is_registered() {
         assumeRealTemporal();
         WorkflowStub rejected = start(request("registered-late"));
         assertThatThrownBy(() -> resultOf(rejected)).cause().hasFieldOrPropertyWithValue("type", "payment_unknown");

@@ -103,7 +103,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void terminated_workflow_that_marks_namespace_ownership_is_started_again() {
+    void record_of_who_owns_the_temporal_namespace_is_recreated_if_lost() {
         record().terminate("by mistake");
 
         guard(store).haltIfNamespaceIsTaken();
@@ -163,7 +163,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void recovery_mode_starts_when_refund_completed_in_temporal_but_not_in_database() throws InterruptedException {
+    void recovery_mode_starts_if_the_database_has_lost_the_result_of_a_refund() throws InterruptedException {
         String key = keyOf(store.accepted());
         completeRefund(key, "succeeded");
 

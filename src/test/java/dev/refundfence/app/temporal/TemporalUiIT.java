@@ -128,7 +128,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void temporal_ui_shows_too_late_to_cancel_after_lost_provider_response() {
+    void temporal_ui_shows_when_it_is_too_late_to_cancel() {
         stripe.injectFaults(atStripe("RMA-2"), FakeProvider.Fault.RESPONSE_IS_LOST);
         WorkflowExecution first = startRefund("RMA-2");
         awaitWaitingFor("RMA-2", "provider");
@@ -217,7 +217,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void failed_workflow_reset_in_temporal_ui_succeeds_once_payment_is_registered() throws IOException {
+    void failed_workflow_can_be_retried_from_the_temporal_ui() throws IOException {
         String input = Guide.block("start-a-workflow", "{\"caller\": \"shop\", \"operationKey\": \"RMA-102");
         ui.startWorkflow(workflowId("RMA-102"), input);
         ui.open(workflowId("RMA-102")).assertShows("Failed", "This request did not create a refund");

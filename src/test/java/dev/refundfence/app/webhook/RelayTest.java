@@ -68,7 +68,7 @@ class RelayTest {
     }
 
     @Test
-    void failed_event_is_redelivered_before_next_event() {
+    void failed_delivery_is_retried_before_the_next_event_is_sent() {
         scene.acceptedAndCancelled("refund-1");
         receiver.behaviour = Receiver.status(500);
         relay.deliverPage();

@@ -185,7 +185,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void unsigned_report_notification_does_not_block_refund_event_in_same_webhook() throws Exception {
+    void refund_event_is_processed_even_if_its_webhook_also_contains_an_unsigned_event() throws Exception {
         String payment = register(10_000);
         String refund = event(payment, "REFUND", "true", 2_000);
         String report = """
@@ -268,7 +268,7 @@ class WebhookAcknowledgementIT {
         "true, 4000, Transaction Recaptured, 0",
         "true, 10000, '', 0"
     })
-    void failed_capture_blocks_refunds_until_adyen_recaptures(
+    void payment_becomes_refundable_once_adyen_retries_its_failed_capture(
             boolean registeredFirst, long minor, String reason, String refundable) throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         if (registeredFirst) {

@@ -26,7 +26,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void temporal_update_confirms_acceptance_without_waiting_for_refund_to_finish() throws IOException {
+    void caller_learns_that_a_refund_is_accepted_before_it_finishes() throws IOException {
         activities.store(Statuses.queued());
 
         assertThat(refund.startWithUpdate(refund.request))
@@ -51,7 +51,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void invalid_request_gets_rejection_from_temporal_update_then_workflow_fails() {
+    void invalid_request_is_rejected_and_its_workflow_fails() {
         AcceptResult result = refund.startWithUpdate(RefundRequest.of("shop", refund.key, "pay-1", 1250, "euro"));
 
         assertThat(result.status()).isEqualTo("rejected");
@@ -60,7 +60,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void second_request_with_different_amount_is_rejected_and_first_still_succeeds() {
+    void conflicting_request_is_rejected_without_affecting_the_original_refund() {
         startQueued();
         activities.returnOnce("accept", new IntakeResult.Conflict("operation_key: already used for another refund"));
 

@@ -111,7 +111,7 @@ class BadInputTest {
     }
 
     @Test
-    void refund_above_refundable_balance_completes_workflow_with_failed_result() {
+    void workflow_returns_a_failed_result_if_the_amount_exceeds_the_refundable_balance() {
         activities.returnOnce(
                 "accept",
                 new IntakeResult.Rejected(

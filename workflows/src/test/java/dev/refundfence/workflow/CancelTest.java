@@ -70,7 +70,7 @@ class CancelTest {
     }
 
     @Test
-    void refund_is_cancelled_if_request_never_reached_provider() {
+    void refund_can_be_cancelled_if_it_never_reached_the_provider() {
         activities.during("send", refund::cancel);
         activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "not sent: connection refused"));
         refund.start();

@@ -125,7 +125,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void workflow_returns_stored_outcome_when_its_own_write_is_rejected_as_stale() {
+    void stale_worker_returns_the_outcome_stored_in_the_database() {
         activities.during("complete", () -> activities.store(Statuses.closed(RefundState.RETURNED)));
         activities.returnOnce("complete", WriteResult.SUPERSEDED);
         refund.start();

@@ -117,7 +117,7 @@ class RequestDecoderTest {
 
     /** Any other exception would fail the workflow task, which Temporal retries forever. */
     @Test
-    void corrupt_input_throws_only_exception_type_that_fails_workflow_cleanly() {
+    void corrupt_input_never_causes_an_unexpected_exception() {
         byte[] valid = """
                 {"caller":"shop","amountMinor":1500,"metadata":{"a":"b"},"providerFields":{"a":[1,true]},
                  "payment":{"earlierRefunds":[{"amountMinor":5,"refundedAt":"2026-05-28T20:26:40Z"}]}}""".getBytes(UTF_8);

@@ -108,7 +108,7 @@ class TemporalRefundClientTest {
     }
 
     @Test
-    void request_succeeds_even_if_workflow_completes_at_same_moment() throws Exception {
+    void request_succeeds_even_if_it_arrives_just_as_the_workflow_completes() throws Exception {
         assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
         activities.store(Statuses.succeeded(Statuses.AMOUNT));
         activities.requests.add(refund.request);

@@ -31,7 +31,7 @@ class TimeSkippingTest {
     }
 
     @Test
-    void waiting_workflow_fails_at_daily_check_if_refund_vanished_from_database() {
+    void waiting_workflow_fails_if_its_refund_disappears_from_the_database() {
         activities.store(Statuses.inReview());
         refund.start();
         refund.awaitSleep();
@@ -47,7 +47,7 @@ class TimeSkippingTest {
     }
 
     @Test
-    void cancellation_blocked_by_recovery_mode_is_retried_after_it_ends() {
+    void cancellation_is_retried_after_recovery_mode_ends() {
         activities.store(Statuses.inReview());
         activities.recoveryMode = true;
         refund.start();

@@ -81,7 +81,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void request_and_wait_retries_even_after_normal_client_timeout() throws IOException {
+    void waiting_for_a_refund_can_outlast_the_normal_client_timeout() throws IOException {
         clientReceiving("cut", "200 " + DOCUMENT.formatted("\"state\":\"ready\",\"provider_refund_id\":\"re_1\""));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         var impatient = new HttpRefundClient(address, "shop", SECRET, Duration.ZERO, HttpClient.newHttpClient());
@@ -97,7 +97,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void retry_omits_prefer_wait_header_once_wait_time_is_over() throws IOException {
+    void retry_stops_asking_the_server_to_wait_once_the_wait_time_is_over() throws IOException {
         // The pause before the retry is longer than this wait.
         RefundOutcome result = clientReceiving("cut", "200 {\"operation_key\":\"key\"}")
                 .requestAndWait(REQUEST, Duration.ofMillis(50));
@@ -117,7 +117,7 @@ class HttpRefundClientTest {
                 "404 <html>",
                 "429 {\"code\":\"rate_limited\"}"
             })
-    void unexpected_response_throws_no_response_exception(String response) throws IOException {
+    void unexpected_response_throws_an_exception(String response) throws IOException {
         RefundClient client = clientReceiving(response, response, response);
 
         assertThatThrownBy(() -> client.request(REQUEST)).isInstanceOf(NoResponseException.class);
@@ -156,7 +156,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void during_provider_outage_refund_returns_deferred_but_registering_payment_throws() throws IOException {
+    void provider_outage_defers_a_refund_but_makes_payment_registration_fail() throws IOException {
         String outage = "503 {\"code\":\"provider_unavailable\",\"detail\":\"why\"}";
         RefundClient client = clientReceiving(outage, outage);
 
@@ -167,7 +167,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void unknown_error_code_is_returned_as_deferred_result() throws IOException {
+    void unknown_error_code_is_treated_as_temporary() throws IOException {
         assertThat(clientReceiving("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
                         .request(REQUEST))
                 .isEqualTo(new Acceptance.Deferred("new_rule", "why"));

@@ -54,7 +54,7 @@ class CleanStartTest {
     }
 
     @Test
-    void resetting_fake_client_invalidates_earlier_pagination_cursors() {
+    void paging_cursor_from_before_a_reset_reports_missed_results() {
         String cursor = fake.outcomes(null).nextCursor();
         assertThat(fake.outcomes(cursor).gap()).isFalse();
 

@@ -66,7 +66,7 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void custom_client_bean_needs_no_properties() {
+    void application_with_its_own_client_bean_needs_no_configuration() {
         shop.withBean(FakeRefundClient.class)
                 .withPropertyValues("refund-fence.url=${UNSET}", "refund-fence.transport=temporal")
                 .run(context -> assertThat(context).hasSingleBean(Refunds.class));

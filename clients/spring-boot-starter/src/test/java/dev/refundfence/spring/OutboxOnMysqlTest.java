@@ -25,7 +25,7 @@ class OutboxOnMysqlTest extends OutboxSuite {
     }
 
     @Test
-    void picking_next_outbox_row_scans_few_rows_despite_large_backlog() {
+    void polling_the_outbox_reads_few_rows_despite_a_large_backlog() {
         List<String> login = database();
         try (var connection = new SingleConnectionDataSource(login.get(0), login.get(1), login.get(2), true)) {
             var jdbc = new JdbcTemplate(connection);

@@ -82,7 +82,7 @@ class OutboxOnPostgresTest extends OutboxSuite {
     }
 
     @Test
-    void request_throws_if_tenant_schema_has_its_own_outbox_table() {
+    void refund_request_fails_if_it_would_be_written_to_the_wrong_outbox_table() {
         JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
         jdbc.execute("CREATE SCHEMA sharing");
         jdbc.execute("CREATE SCHEMA apart CREATE TABLE refund_outbox (LIKE public.refund_outbox INCLUDING ALL)");

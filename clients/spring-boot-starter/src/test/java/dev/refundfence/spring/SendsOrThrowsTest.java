@@ -147,7 +147,7 @@ class SendsOrThrowsTest {
 
     @ParameterizedTest
     @MethodSource("ways")
-    void each_spring_transaction_setup_either_sends_refund_or_throws(Way way) throws IOException {
+    void refund_is_never_silently_lost_in_any_transaction_setup(Way way) throws IOException {
         List<String> cells = new ArrayList<>();
         for (boolean jpa : List.of(false, true)) {
             for (boolean autoCommit : List.of(true, false)) {

@@ -32,7 +32,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void samples_print_as_median_and_range_or_dash_if_missing() {
+    void measurements_are_printed_as_median_and_range() {
         assertThat(samples(21, 19.04, 20).format(Metric.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
         assertThat(samples(1000).format(Metric.DUPLICATES_PER_THOUSAND_CALLS)).isEqualTo("1,000");
         assertThat(samples(Double.NaN).format(Metric.DUPLICATES_PER_THOUSAND_CALLS))
@@ -68,7 +68,7 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void report_updates_results_section_of_page_and_draws_chart(@TempDir Path docs) throws IOException {
+    void writing_the_report_updates_the_benchmark_page_and_its_chart(@TempDir Path docs) throws IOException {
         Path images = Files.createDirectory(docs.resolve("images"));
         Path page = Files.writeString(
                 Files.createDirectory(docs.resolve("explanation")).resolve("benchmark.md"),

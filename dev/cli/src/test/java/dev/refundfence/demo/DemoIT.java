@@ -20,7 +20,7 @@ class DemoIT {
 
     @Test
     @Tag("slow")
-    void demo_reconciles_despite_lost_responses_and_crashes() throws Exception {
+    void demo_pays_correctly_despite_lost_responses_and_crashes() throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         boolean clean = new Demo().run(new PrintStream(said, true, StandardCharsets.UTF_8), true);
 

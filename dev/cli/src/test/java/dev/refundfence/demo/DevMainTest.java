@@ -37,7 +37,7 @@ class DevMainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"demo", "up", "down", "test-payment", "bench", "ledger"})
-    void every_command_has_help_and_is_known_to_launcher_script(String command) throws IOException {
+    void every_command_has_help_text_and_is_listed_in_the_launcher_script(String command) throws IOException {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
         assertThat(Files.readAllLines(Folders.home().resolve("refunds")))
@@ -69,7 +69,7 @@ class DevMainTest {
         "paypal, REFUNDS_PROVIDERS_PAYPAL_CLIENT_SECRET, hidden, docs/providers/paypal.md",
         "strip, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_test_hidden, --provider must be one of"
     })
-    void rejects_invalid_test_account_without_printing_key(
+    void rejects_invalid_provider_settings_without_printing_the_api_key(
             String provider, String variable, String key, String message) {
         environment.put(variable, key);
 

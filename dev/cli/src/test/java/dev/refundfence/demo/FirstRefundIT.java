@@ -79,7 +79,7 @@ class FirstRefundIT {
     }
 
     @Test
-    void sample_payments_can_simulate_declined_refund_bank_return_and_manual_review() throws Exception {
+    void test_payments_can_simulate_refunds_that_go_wrong() throws Exception {
         assertThat(project.runAsCaller("""
                         for pair in declined:failed comes_back:returned review:manual_review; do
                           ./refunds test-payment ${pair%:*} --fate ${pair%:*}

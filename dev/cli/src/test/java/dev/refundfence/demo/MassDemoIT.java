@@ -33,7 +33,7 @@ class MassDemoIT {
     Path folder;
 
     @Test
-    void batch_finishes_despite_crashes_pause_and_empty_provider_balance() throws Exception {
+    void batch_pays_every_refund_once_despite_crashes_and_interruptions() throws Exception {
         try (var event = new CancelledEvent(LINES);
                 Stack stack = start(event);
                 var records = new ApplicationTables(stack.applicationSchema())) {

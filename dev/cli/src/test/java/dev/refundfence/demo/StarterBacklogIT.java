@@ -36,7 +36,7 @@ class StarterBacklogIT {
     StarterBacklogIT() throws IOException {}
 
     @Test
-    void single_refunds_overtake_bulk_refunds_in_outbox() throws Exception {
+    void individual_refund_does_not_wait_behind_a_backlog_of_bulk_refunds() throws Exception {
         shop.stripe.beforeRefunding(payment -> {
             arrivalAt(payment).complete(System.nanoTime());
             sendsAtStripe.release();

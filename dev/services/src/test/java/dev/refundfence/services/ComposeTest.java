@@ -129,7 +129,7 @@ class ComposeTest {
     }
 
     @Test
-    void secrets_are_generated_once_unique_and_private(@TempDir Path folder) throws IOException {
+    void generated_secrets_are_unique_and_stored_privately(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve(".env"), "STACK_GRAFANA_PORT=3001");
         Map<String, String> made = Compose.readOrCreateSecrets(file, folder.resolve("log"));
 

@@ -26,7 +26,7 @@ class CondaForgeTest {
     private Path folder;
 
     @Test
-    void retries_failed_installation_and_keeps_successful_one() throws IOException {
+    void installation_is_repeated_only_if_it_failed() throws IOException {
         Optional<Path> failing = installer("echo 'error: no network'; exit 1");
         assertThatThrownBy(() -> program(failing))
                 .isInstanceOf(ServiceMissingException.class)

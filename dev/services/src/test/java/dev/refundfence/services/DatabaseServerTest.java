@@ -46,7 +46,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void connections_use_utc_and_updates_return_matched_row_count() throws SQLException {
+    void connections_use_utc_and_count_unchanged_rows_as_updated() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         try (Connection connection =
                         DriverManager.getConnection(access.url(), access.migrationUser(), access.migrationPassword());
@@ -83,7 +83,7 @@ class DatabaseServerTest {
     }
 
     @Test
-    void data_survives_restart_and_second_server_cannot_use_same_folder(@TempDir Path folder) throws SQLException {
+    void data_folder_survives_a_restart_and_cannot_be_shared_by_two_servers(@TempDir Path folder) throws SQLException {
         try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = first.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");

@@ -60,7 +60,7 @@ class ProductionVariablesTest {
     }
 
     @Test
-    void only_environment_variables_with_test_prefix_are_used() {
+    void tests_read_settings_only_from_variables_prefixed_with_test() {
         assertThat(ProductionVariables.testSettingsIn(
                         Map.of("TEST_REFUNDS_LEASE", "9s", "REFUNDS_DB_URL", "real", "TEST_SERVERS", "docker")))
                 .isEqualTo(Map.of("REFUNDS_LEASE", "9s"));

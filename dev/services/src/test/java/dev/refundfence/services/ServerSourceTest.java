@@ -19,7 +19,7 @@ class ServerSourceTest {
     }
 
     @Test
-    void setting_selects_server_sources_such_as_docker_or_conda_forge() {
+    void user_can_choose_to_get_servers_from_docker_or_conda_forge() {
         assertThat(ServerSource.parse("")).containsExactly(ServerSource.values());
         assertThat(ServerSource.parse("conda-forge, docker"))
                 .containsExactly(ServerSource.CONDA_FORGE, ServerSource.DOCKER);

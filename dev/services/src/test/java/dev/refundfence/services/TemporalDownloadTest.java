@@ -60,7 +60,7 @@ class TemporalDownloadTest {
     }
 
     @Test
-    void failed_download_explains_fix_and_is_not_retried_immediately() throws IOException {
+    void failed_download_is_not_retried_immediately() throws IOException {
         blocked = true;
         for (int start = 0; start < 2; start++) {
             assertThatThrownBy(this::download)

@@ -42,7 +42,7 @@ class TemporalServerTest {
     }
 
     @Test
-    void in_process_server_responds_without_ui() {
+    void in_process_server_works_but_has_no_web_ui() {
         try (TemporalServer server = TemporalServer.inJvm(0)) {
             assertThat(server.uiUrl()).isEmpty();
             assertThat(new TemporalAdminClient(server.address()).hasNamespace()).isTrue();

@@ -57,7 +57,7 @@ class BatchCheckTest {
     private final BatchFixture shop = new BatchFixture();
 
     @Test
-    void rejects_lines_sharing_key_with_different_metadata() {
+    void rejects_csv_lines_that_share_a_key_but_differ_in_metadata() {
         String order = shop.store.payment();
 
         long id = shop.checked(
@@ -80,7 +80,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void preview_subtracts_earlier_csv_lines_from_refundable_balance() {
+    void csv_lines_for_one_payment_cannot_together_exceed_its_refundable_balance() {
         String refunded = shop.store.payment();
         shop.store.accepted(refunded);
 
@@ -116,7 +116,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void preview_subtracts_refund_of_same_payment_500_csv_lines_earlier() {
+    void csv_lines_for_one_payment_share_its_balance_even_when_far_apart() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(500));
         lines.add(line("rest", "order-1", null));
         lines.add(carrying("other-name", "order-0", "debit-2", 100L));
@@ -133,7 +133,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void full_refund_includes_amount_in_open_dispute() {
+    void open_dispute_does_not_reduce_the_amount_of_a_full_refund() {
         String payment = shop.store.payment();
         shop.store.disputes.setDisputed(SHOP, payment, true);
         shop.store.disputes.storeChargeback(
@@ -148,7 +148,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void unregistered_payment_uses_balance_from_provider() {
+    void balance_of_an_unregistered_payment_is_fetched_from_the_provider() {
         var dashboard = new DashboardProvider("debit-1");
         dashboard.make(null, 2_500);
         shop.providers = new Providers(Map.of(LEDGER, dashboard));
@@ -186,7 +186,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void preview_finishes_despite_many_failed_fetches_if_provider_is_up() {
+    void preview_finishes_even_if_most_payments_cannot_be_fetched() {
         failReadsOf(id -> !id.equals("debit-11"));
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -198,7 +198,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void preview_stops_after_ten_failed_payment_fetches_even_if_not_adjacent() {
+    void invalid_csv_lines_do_not_prevent_detecting_a_provider_outage() {
         failReadsOf(any -> true);
         List<BatchLine.Request> lines = new ArrayList<>();
         for (BatchLine.Request forAll : linesForAll(12)) {
@@ -240,7 +240,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void batch_refund_needs_review_if_dashboard_refund_replaces_cancelled_one() {
+    void overriding_a_warning_about_a_cancelled_refund_does_not_allow_a_new_duplicate() {
         String payment = shop.store.payment();
         long confirmed = shop.store.accepted(payment);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
@@ -256,7 +256,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void batch_refund_needs_review_if_dashboard_refund_replaces_failed_one() {
+    void overriding_a_warning_about_a_failed_refund_does_not_allow_a_new_duplicate() {
         String payment = shop.store.payment();
         String confirmed = Reports.dashboardRefund(shop.store, payment, 1_500);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
@@ -275,7 +275,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void reuploading_cancelled_batch_skips_customer_since_refunded_in_dashboard() {
+    void uploading_a_cancelled_batch_again_does_not_duplicate_a_dashboard_refund() {
         String payment = shop.store.payment();
         shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");
         shop.runAndSend();
@@ -289,7 +289,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void corrected_csv_skips_customer_since_refunded_in_dashboard() {
+    void corrected_csv_does_not_duplicate_a_dashboard_refund() {
         long first =
                 shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
         shop.start(first, CALLER);
@@ -327,7 +327,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void operator_batch_needs_second_approver_to_start() {
+    void batch_uploaded_by_one_operator_must_be_approved_by_another() {
         long id = shop.checked(ANN, tickets(1));
 
         assertThat(List.of(
@@ -383,7 +383,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void lowered_approval_limit_makes_line_await_approval() {
+    void lowering_the_approval_threshold_also_affects_batches_already_uploaded() {
         long id = shop.checked(CALLER, List.of(line("a", shop.store.payment(), 4_000L)));
         shop.approvalAbove = Map.of("EUR", 3_000L);
 
@@ -397,7 +397,7 @@ class BatchCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void batch_refund_needs_review_if_dashboard_refunds_total_same_amount(boolean isRegistered) {
+    void batch_refund_needs_review_if_several_dashboard_refunds_already_paid_its_amount(boolean isRegistered) {
         if (isRegistered) {
             shop.store.paymentIntake.register(new Payment(
                     SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
@@ -517,7 +517,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void dashboard_refund_before_csv_upload_sends_batch_refund_to_review() {
+    void batch_refund_needs_review_if_it_was_already_paid_in_the_provider_dashboard() {
         refundInDashboard("debit-1", 1_500);
         long id = shop.approved(tickets(2));
 

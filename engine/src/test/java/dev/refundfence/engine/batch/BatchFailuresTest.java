@@ -80,7 +80,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void batch_pauses_when_26_of_50_are_declined() {
+    void batch_pauses_when_more_than_half_of_its_recent_refunds_are_declined() {
         long id = shop.approved(tickets(95));
         send(1, 30, PAID);
         send(31, 80, RECEIVED);
@@ -104,7 +104,7 @@ class BatchFailuresTest {
     }
 
     @Test
-    void resumed_batch_pauses_again_when_decline_count_more_than_doubles() {
+    void resumed_batch_pauses_again_if_refunds_keep_being_declined() {
         long id = shop.approved(tickets(35));
         send(1, 10, DECLINED);
         assertThat(shop.batch(id))

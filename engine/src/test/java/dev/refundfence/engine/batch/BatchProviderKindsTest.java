@@ -43,7 +43,7 @@ class BatchProviderKindsTest {
     // As at Adyen.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void topping_up_provider_account_retries_declined_refund_unless_batch_was_cancelled(boolean isCancelled) {
+    void adding_funds_retries_a_declined_refund_unless_its_batch_was_cancelled(boolean isCancelled) {
         shop.sendTo(shop.provider, BatchFixture.CONTRACT.with(LookupPromise.NONE));
         long id = shop.approved(tickets(1));
         answerNext(new ProviderOutcome.Pending("pr-1", "received"));
@@ -83,7 +83,7 @@ class BatchProviderKindsTest {
     }
 
     @Test
-    void full_refund_keeps_approved_amount_when_more_is_captured_later() {
+    void amount_of_a_full_refund_does_not_grow_after_the_batch_is_approved() {
         var dashboard = new DashboardProvider(ACCOUNT);
         shop.sendTo(dashboard);
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);

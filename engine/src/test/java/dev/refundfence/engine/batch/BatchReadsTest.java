@@ -117,7 +117,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void preview_includes_refunds_made_before_registration() {
+    void preview_counts_refunds_made_before_the_payment_was_registered() {
         askProvider();
         refunded.putAll(Map.of("debit-1", 10_000L, "debit-2", 9_000L, "debit-3", 750L));
 
@@ -184,7 +184,7 @@ class BatchReadsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void preview_reports_balance_reserved_if_pending_refund_leaves_too_little(boolean isRegistered) {
+    void pending_refund_reduces_the_balance_available_to_a_batch(boolean isRegistered) {
         askProvider();
         provider.make(null, 6_000).status = ReportedRefund.Status.PENDING;
         isTotalSure = false;
@@ -216,7 +216,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void customer_skipped_as_already_refunded_is_flagged_if_that_refund_fails() {
+    void skipped_csv_line_is_flagged_if_the_dashboard_refund_that_covered_it_fails() {
         askProvider();
         register(ACCOUNT, 10_000);
         DashboardProvider.Refund byHand = provider.make(null, 10_000);
@@ -309,7 +309,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void rejects_full_refund_when_capture_cannot_be_verified() {
+    void full_refund_is_rejected_if_the_payment_amount_cannot_be_verified() {
         register("debit-1", 100_000);
 
         long id = shop.checked(ANN, List.of(carrying("all", "order-1", "debit-1", null)));
@@ -328,7 +328,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void preview_fetches_only_the_failed_payment_again_after_delay() {
+    void preview_waits_before_retrying_a_payment_that_it_could_not_fetch() {
         askProvider();
         unanswered.addAll(List.of("debit-1", "debit-2", "debit-1"));
         long id = shop.upload(ANN, tickets(2));

@@ -35,7 +35,7 @@ class BatchRecoveryTest {
     private final Recovery recovery = shop.store.recovery();
 
     @Test
-    void batch_waits_until_data_loss_is_ruled_out() {
+    void batch_waits_until_recovery_mode_ends() {
         long id = shop.approved(tickets(2));
         recovery.start(APPROVER);
 
@@ -93,7 +93,7 @@ class BatchRecoveryTest {
     }
 
     @Test
-    void reuploading_csv_after_data_loss_marks_already_sent_refund_as_paid() {
+    void refund_sent_before_data_loss_shows_as_paid_when_its_csv_is_uploaded_again() {
         String payment = shop.store.payment();
         reportLostSend(payment);
         long id = shop.checked(ANN, List.of(line("k-1", payment, 6_000L)));

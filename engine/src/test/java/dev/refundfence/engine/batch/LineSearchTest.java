@@ -104,7 +104,7 @@ class LineSearchTest {
     }
 
     @Test
-    void search_result_from_cancelled_csv_links_to_corrected_csv() {
+    void line_of_a_cancelled_batch_links_to_the_line_that_replaced_it() {
         long wrong = started(JANE);
         fixture.batches.cancel(wrong, ANN, "wrong amount");
         long corrected = started(line(1, 150, "", ""));
@@ -122,7 +122,7 @@ class LineSearchTest {
     }
 
     @Test
-    void newer_csv_replaces_matching_line_of_paused_batch() {
+    void corrected_csv_line_replaces_the_original_line_in_a_paused_batch() {
         long paused = started(JANE);
         fixture.batches.pause(paused, ANN);
         long corrected = started(line(1, 150, "", ""));
@@ -164,7 +164,7 @@ class LineSearchTest {
     }
 
     @Test
-    void csv_line_reusing_another_customers_key_shows_as_rejected() {
+    void csv_line_shows_as_rejected_if_its_key_belongs_to_another_refund() {
         started(JANE);
         fixture.runAndSend();
         var sameKey = new BatchLine.Parsed(2, JOHN.cells(), carrying("k-1", "order-2", "debit-2", 1_500L));
@@ -187,7 +187,7 @@ class LineSearchTest {
     }
 
     @Test
-    void other_callers_lines_are_hidden() {
+    void search_hides_lines_from_callers_that_the_user_may_not_see() {
         long id = started(JANE);
         fixture.runAndSend();
 
@@ -203,7 +203,7 @@ class LineSearchTest {
     }
 
     @Test
-    void truncated_results_keep_exact_match() {
+    void exact_match_is_shown_even_when_there_are_too_many_results() {
         started(IntStream.rangeClosed(1, 60)
                 .mapToObj(n -> line(n, 1_500, "", n == 60 ? "Li" : "Lisa " + n))
                 .toArray(BatchLine[]::new));

@@ -86,7 +86,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void dashboard_refunds_before_and_after_preview_add_up_to_possible_duplicate() {
+    void duplicate_check_adds_up_dashboard_refunds_from_before_and_after_the_preview() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "before-the-check", 800);
         long id = shop.checked(ANN, List.of(line("a", payment, 2_000L)));
@@ -151,7 +151,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void full_refund_is_sent_despite_earlier_refund_shown_in_preview() {
+    void remainder_of_a_partly_refunded_payment_is_not_treated_as_a_duplicate() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "part", 6_000);
         long id = shop.approved(List.of(line("rest", payment, null)));
@@ -164,7 +164,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void other_refund_made_after_preview_blocks_batch_line(boolean byShop) {
+    void csv_line_is_not_paid_if_the_customer_was_refunded_after_the_preview(boolean byShop) {
         String payment = shop.store.payment();
         long id = shop.checked(ANN, List.of(line("a", payment, 1_500L)));
         if (byShop) {
@@ -182,7 +182,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void new_dashboard_refund_blocks_batch_refund_after_operator_confirmed_earlier_warning() {
+    void overriding_a_duplicate_warning_does_not_disable_the_check_before_sending() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "shown", 3_000);
         long id = shop.checked(ANN, List.of(line("a", payment, 3_000L)));

@@ -34,7 +34,7 @@ class OperationKeyGeneratorTest {
 
     @Test
     @Tag("service")
-    void second_csv_with_alternative_payment_ids_refunds_nothing_twice() {
+    void uploading_refunds_again_under_different_payment_ids_pays_nothing_twice() {
         try (var shop = new BatchFixture()) {
             String whole = shop.store.payment();
             String byTicket = shop.store.payment();

@@ -66,7 +66,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void repeating_batch_refund_under_payments_second_id_does_not_pay_again() {
+    void repeated_request_is_recognized_under_either_id_of_the_payment() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -106,7 +106,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void refunds_and_chargebacks_under_payments_two_ids_reduce_one_balance() {
+    void refunds_and_chargebacks_reduce_the_balance_whichever_payment_id_they_use() {
         payFromFile("debit-1", "debit-1");
         var voucher = new EarlierRefund(1_000, null, null, null, true);
         var at = new ValidPaymentRequest.ProviderRef(LEDGER, null, "debit-1");
@@ -123,7 +123,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void searching_by_payments_second_id_finds_all_its_refunds() {
+    void all_refunds_of_a_payment_can_be_found_by_its_second_id() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
         request("small", "order-1", 500);
@@ -159,7 +159,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void caller_cannot_add_second_id_to_another_callers_payment() {
+    void only_the_caller_that_owns_a_payment_can_add_an_id_to_it() {
         payFromFile("debit-1", "debit-1");
         var at = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
 
@@ -169,7 +169,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void second_payment_id_can_correct_amount_but_not_provider_reference() {
+    void payment_amount_can_be_corrected_using_the_second_id() {
         register("debit-1", "debit-1", 10_000);
         register("order-1", "debit-1", 10_000);
 
@@ -217,7 +217,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void cancelled_refund_cannot_be_uploaded_again_under_payments_second_id() {
+    void cancelled_refund_cannot_be_uploaded_again_under_a_different_payment_id() {
         var keys = new OperationKeyGenerator("Late show");
         String key = keys.keyOf(LEDGER, "debit-1", null).value();
         shop.approved(List.of(carrying(key, "debit-1", "debit-1", 3_000L)));
@@ -240,7 +240,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void caller_can_lower_captured_amount_imported_from_csv_only_once() {
+    void payment_amount_imported_from_a_csv_can_be_lowered_only_once() {
         payFromFile("order-1", "debit-1");
 
         register("order-1", "debit-1", 4_500);
@@ -250,7 +250,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void batch_is_flagged_if_full_refund_used_too_low_captured_amount() {
+    void batch_is_flagged_if_a_full_refund_turns_out_to_be_too_small() {
         shop.approved(List.of(carrying("ticket", "order-1", "debit-1", null)));
         shop.runAndSend();
 
@@ -295,7 +295,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void provider_id_can_be_corrected_after_unsuccessful_refund() {
+    void wrong_provider_payment_id_can_be_corrected_once_the_refund_is_cancelled() {
         submitFromFile("order-1", "debit-9");
         assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(CONFLICT);
         store.cancels.cancel(BatchFixture.key("ticket"));
@@ -316,7 +316,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void payment_id_with_leading_hash_falls_back_to_id_without_it() {
+    void leading_hash_sign_in_a_payment_id_is_ignored_unless_there_is_an_exact_match() {
         register("1001", "debit-1", 10_000);
         register("1002", "debit-2", 10_000);
         register("#1002", "debit-3", 10_000);

@@ -37,7 +37,7 @@ class PendingUploadsTest {
     }
 
     @Test
-    void file_is_deleted_by_next_upload_or_after_one_hour() throws IOException {
+    void upload_is_deleted_when_it_is_replaced_or_an_hour_old() throws IOException {
         String replaced = keep("ann");
         String old = keep("ann");
         String young = keep("bob");

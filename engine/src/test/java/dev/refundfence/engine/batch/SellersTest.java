@@ -144,7 +144,7 @@ class SellersTest {
     }
 
     @Test
-    void changing_payments_seller_invalidates_refund_approval() {
+    void changing_the_seller_of_a_payment_invalidates_the_approval_of_its_refund() {
         ask(1, null);
         var refund = store.rows.job(job(1));
         String without = Holds.approvalDigest(refund, store.rows.paymentOf(job(1)));
@@ -155,7 +155,7 @@ class SellersTest {
     }
 
     @Test
-    void earlier_refunds_are_verified_in_the_sellers_account() {
+    void refund_made_before_the_payment_was_registered_is_found_in_the_seller_account() {
         stripe.refundInDashboard("pi_1", 3_000);
         var earlier = new EarlierRefund(3_000, null, stripe.refundIds("pi_1").getFirst(), null);
 
@@ -168,7 +168,7 @@ class SellersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"disconnects", "has its refunds queued", "has its refunds rejected"})
-    void problem_with_one_seller_does_not_block_other_sellers_refunds(String trouble) {
+    void problem_with_one_seller_does_not_block_refunds_for_other_sellers(String trouble) {
         long batch = fixture.approved(lines());
         switch (trouble) {
             case "disconnects" -> stripe.disconnect(CLUB);
@@ -244,7 +244,7 @@ class SellersTest {
     }
 
     @Test
-    void disconnected_sellers_refund_needs_review_after_seven_days() {
+    void refund_needs_review_after_waiting_seven_days_for_a_disconnected_seller() {
         stripe.emptySellerBalance(CLUB);
         ask(1, CLUB);
         fixture.runAndSend();
@@ -269,7 +269,7 @@ class SellersTest {
     }
 
     @Test
-    void request_rejected_while_seller_was_disconnected_succeeds_after_reconnecting() {
+    void rejected_request_can_be_repeated_once_the_seller_reconnects() {
         registrations.register(payment(1, CLUB));
         stripe.disconnect(CLUB);
         assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RejectionCode.PROVIDER_UNAVAILABLE);
@@ -279,7 +279,7 @@ class SellersTest {
     }
 
     @Test
-    void full_refund_is_blocked_for_a_day_if_stripe_omits_our_earlier_refund() {
+    void full_refund_is_blocked_for_a_day_if_stripe_has_not_counted_a_refund_that_we_sent() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.hideAmountRefunded("pi_1");
@@ -296,7 +296,7 @@ class SellersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"was disputed", "is partly captured", "lists its released rest", "is ordinary"})
-    void full_refund_is_blocked_while_stripes_refund_list_and_total_disagree(String charge) {
+    void full_refund_is_blocked_while_stripe_reports_inconsistent_refund_amounts(String charge) {
         switch (charge) {
             case "was disputed" -> stripe.dispute("pi_1", "won");
             case "is partly captured" -> stripe.captureFirstPart("pi_1", 10_000, 14_000, "EUR");
@@ -318,7 +318,7 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"23, true", "25, false"})
-    void refund_missing_from_stripes_total_blocks_full_refund_for_one_day(int hours, boolean isUndecided) {
+    void refund_that_stripe_has_not_counted_blocks_a_full_refund_for_only_a_day(int hours, boolean isUndecided) {
         stripe.capture("pi_1", 10_000, "EUR");
         stripe.refundByOtherSystemAgo("pi_1", 500, Duration.ofDays(3));
         stripe.refundByOtherSystemAgo("pi_1", 2_500, Duration.ofHours(hours));
@@ -335,7 +335,7 @@ class SellersTest {
     }
 
     @Test
-    void full_refund_is_blocked_if_stripes_refunded_total_omits_dashboard_refund() {
+    void full_refund_is_blocked_if_stripe_has_not_yet_counted_a_dashboard_refund() {
         registrations.register(payment(1, CLUB));
         stripe.refundInDashboard("pi_1", 2_500);
         stripe.hideAmountRefunded("pi_1");
@@ -373,7 +373,7 @@ class SellersTest {
     }
 
     @Test
-    void refund_of_destination_charge_waits_until_seller_has_funds() {
+    void refund_waits_until_the_seller_who_received_the_payment_has_funds() {
         stripe.captureDestinationCharge("pi_20", 10_000, "EUR", 0);
         stripe.emptySellerBalance(FakeStripe.DESTINATION);
         stripe.emptySellerBalance(CLUB);
@@ -392,7 +392,7 @@ class SellersTest {
     }
 
     @Test
-    void sellers_webhook_affects_only_that_sellers_payments() {
+    void webhook_for_one_seller_cannot_affect_payments_of_another() {
         registrations.register(payment(1, CLUB));
         registrations.register(payment(2, null));
 
@@ -408,7 +408,7 @@ class SellersTest {
     }
 
     @Test
-    void webhook_triggers_refund_lookup_only_if_it_names_right_seller() {
+    void webhook_that_names_the_wrong_seller_triggers_no_lookup() {
         ask(1, CLUB);
         fixture.runAndSend();
         String refund = stripe.refundIds("pi_1").getFirst();
@@ -425,7 +425,7 @@ class SellersTest {
     }
 
     @Test
-    void webhook_about_sellers_own_refund_does_not_block_our_refunds() {
+    void webhook_about_a_refund_made_by_a_seller_does_not_block_our_refunds() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.refundInDashboard("pi_1", 1_500);
@@ -465,7 +465,7 @@ class SellersTest {
     }
 
     @Test
-    void seller_copying_idempotency_key_cannot_affect_another_sellers_refund() {
+    void seller_cannot_affect_a_refund_of_another_seller_by_copying_its_key() {
         ask(1, CLUB);
         registrations.register(payment(9, BAND));
         var copied = new ReportedRefund(

@@ -25,7 +25,7 @@ class SeveralFilesTest {
     private final Withdrawals withdrawals = new Withdrawals(shop.store.transactions);
 
     @Test
-    void line_in_two_batches_is_refunded_by_batch_started_last() {
+    void older_upload_does_not_pay_a_refund_that_a_newer_batch_cancelled() {
         long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
         shop.batches.markHandled(wrong, "ann", 1, "wrong amount");
@@ -55,7 +55,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void refund_left_to_newer_batch_is_flagged_if_that_batch_is_cancelled() {
+    void refund_is_flagged_as_unpaid_if_the_batch_that_took_it_over_is_cancelled() {
         long right = shop.approved(tickets(1));
         long second = shop.approved(tickets(2));
         shop.batches.cancel(second, ANN, "the first batch pays them");
@@ -83,7 +83,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelling_refund_in_one_batch_also_stops_it_in_unstarted_batch() {
+    void cancelling_a_refund_in_one_batch_also_cancels_it_in_a_batch_not_yet_started() {
         var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
@@ -100,7 +100,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelling_retry_of_failed_refund_marks_original_as_not_owed() {
+    void cancelling_the_retry_of_a_failed_refund_records_that_it_is_no_longer_owed() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -142,7 +142,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelled_order_is_not_refunded_when_another_csv_lists_its_items() {
+    void cancelled_refund_of_an_order_cannot_be_uploaded_again_item_by_item() {
         var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
@@ -157,7 +157,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelled_partial_refund_is_not_paid_through_full_refund_of_same_payment() {
+    void cancelling_a_partial_refund_also_blocks_a_full_refund_of_that_payment() {
         long id = shop.checked(ANN, List.of(ticket("k-1", 3_000L), ticket("k-2", null)));
         withdrawals.cancel(key("k-1"));
 

@@ -39,7 +39,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void reports_failing_batch_while_others_progress() {
+    void broken_batch_is_reported_as_stuck_and_does_not_block_other_batches() {
         long broken = shop.approved(tickets(1));
         shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
         shop.approved(List.of(carrying("other", "order-2", "debit-2", 1_500L)));
@@ -73,7 +73,7 @@ class StuckBatchTest {
     }
 
     @Test
-    void batch_is_stuck_if_queue_is_empty_but_lines_remain() {
+    void batch_is_stuck_if_it_stops_submitting_its_remaining_lines() {
         long id = shop.approved(tickets(11));
         shop.runWithoutSends();
         shop.sendRound();

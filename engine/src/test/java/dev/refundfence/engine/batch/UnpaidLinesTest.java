@@ -83,7 +83,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void second_retry_of_refund_with_long_key_gets_valid_new_key() {
+    void key_stays_valid_when_a_refund_with_a_long_key_is_retried_twice() {
         String longKey = "k".repeat(120);
         long id = shop.cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
         long second = shop.checkedAgain(id, ANN);
@@ -112,7 +112,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void corrected_csv_flags_customer_whom_first_csv_refunded_too_little() {
+    void corrected_csv_reveals_a_customer_who_was_refunded_too_little() {
         long wrong = shop.approved(ticketsOf(450, 12));
         shop.runWithoutSends();
         shop.finish(shop.store.claim(shop.job("k-1")));
@@ -164,7 +164,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void after_corrected_csv_only_underpaid_customer_is_still_flagged() {
+    void correcting_a_csv_leaves_only_the_underpaid_refund_flagged() {
         long wrong = shop.approved(
                 List.of(carrying("a", "order-1", "debit-1", 450L), carrying("b", "order-2", "debit-2", 45_000L)));
         shop.runAndSend();
@@ -201,7 +201,7 @@ class UnpaidLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void csv_uploaded_again_after_fixing_problem_gets_new_preview(boolean wasStarted) {
+    void rejected_csv_can_be_uploaded_again_once_its_payment_is_registered(boolean wasStarted) {
         List<BatchLine.Request> file = List.of(line("a", "order-1", 1_500L));
         long first = shop.checked(CALLER, file);
         if (wasStarted) {
@@ -221,7 +221,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void retrying_batch_refunds_remainder_to_underpaid_customer() {
+    void retrying_a_batch_pays_the_rest_to_a_customer_who_got_too_little() {
         String key = new OperationKeyGenerator("festival")
                 .keyOf(LEDGER, "debit-1", null)
                 .value();
@@ -245,7 +245,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void retrying_old_batch_omits_refunds_that_corrected_csv_contains() {
+    void retrying_a_batch_skips_lines_that_a_corrected_csv_replaced() {
         long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(carrying("a", "order-1", "debit-1", 4_500L)));
 
         long corrected = shop.approved(List.of(line("a", "order-1", 450L)));
@@ -259,7 +259,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void operator_cannot_dismiss_batch_failures_if_another_refund_failed_meanwhile() {
+    void operator_cannot_dismiss_failures_that_they_have_not_seen() {
         long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -270,7 +270,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void failure_of_refund_listed_in_two_batches_flags_newer_batch() {
+    void failed_refund_that_is_in_two_batches_is_reported_only_in_the_newer_one() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         long newer = shop.approved(List.of(line("k-1", "order-1", 1_500L), line("b", "no-such-order", 100L)));
@@ -307,7 +307,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void retrying_batch_is_rejected_without_reviewer_role_or_while_running() {
+    void batch_cannot_be_retried_while_it_is_running_or_without_permission() {
         long id = shop.approved(tickets(1));
 
         assertThat(List.of(

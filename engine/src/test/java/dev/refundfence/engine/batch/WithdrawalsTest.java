@@ -102,7 +102,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void cancelled_line_stays_cancelled_in_retried_batch_and_new_csv(boolean isSubmitted) {
+    void cancelled_refund_stays_cancelled_when_its_batch_is_retried_or_uploaded_again(boolean isSubmitted) {
         long id = shop.approved(tickets(2));
         if (isSubmitted) {
             shop.runWithoutSends();
@@ -165,7 +165,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void cancelling_by_original_key_is_too_late_once_retry_has_paid() {
+    void refund_cannot_be_cancelled_once_its_retry_has_been_paid() {
         shop.start(shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN), BOB);
         shop.runAndSend();
 

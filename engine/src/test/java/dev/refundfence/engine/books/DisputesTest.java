@@ -86,7 +86,7 @@ class DisputesTest {
     }
 
     @Test
-    void dispute_reported_during_registration_is_applied() {
+    void dispute_is_not_missed_if_it_arrives_while_the_payment_is_being_registered() {
         for (int round = 0; round < 10; round++) {
             String id = UUID.randomUUID().toString();
             List<String> steps = List.of("register", "lost:a:30:2", "open:b:20:1");
@@ -101,7 +101,7 @@ class DisputesTest {
 
     /** Uses the application's transaction retries, because the two reports have no common row to lock and may deadlock. */
     @Test
-    void chargeback_without_payment_id_lowers_balance_when_dispute_opens_concurrently() {
+    void chargeback_is_not_missed_if_it_arrives_while_its_dispute_is_being_recorded() {
         try (HikariDataSource two = Databases.pool(store.login(), "two", 2)) {
             Transactions retrying = new Transactions(two);
             for (int round = 0; round < 10; round++) {

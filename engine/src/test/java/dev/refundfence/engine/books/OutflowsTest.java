@@ -35,7 +35,7 @@ class OutflowsTest {
     }
 
     @Test
-    void dashboard_refund_lowers_balance_once_and_restores_it_on_failure() {
+    void dashboard_refund_reduces_the_refundable_balance_unless_it_fails() {
         reportVerified(Status.SUCCEEDED, new Money(3_000, "EUR"));
         reportVerified(Status.SUCCEEDED, new Money(3_000, "EUR"));
 
@@ -65,7 +65,7 @@ class OutflowsTest {
     }
 
     @Test
-    void dashboard_refund_with_unknown_amount_or_currency_blocks_whole_balance() {
+    void dashboard_refund_of_unknown_amount_leaves_nothing_refundable() {
         reportUnverified(null);
         assertThat(balance().refundableMinor()).isZero();
 

@@ -67,7 +67,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void paid_refund_whose_row_was_lost_is_recorded_as_external_refund() {
+    void payout_is_recorded_even_if_the_refund_was_lost_from_the_database() {
         Fence fence = store.newClaim();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         provider.onNextCall(send -> {
@@ -98,13 +98,13 @@ class ProviderCallTest {
     }
 
     @Test
-    void worker_still_sends_refund_after_exactly_the_maximum_allowed_delay() {
+    void worker_that_stalls_exactly_to_the_time_limit_still_sends_the_refund() {
         assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY)).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
     }
 
     @Test
-    void refund_is_not_sent_if_preceding_database_transaction_took_too_long() {
+    void refund_is_not_sent_if_recording_the_call_took_too_long() {
         Fence fence = store.newClaim();
         try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
             worker.stalls(ProviderContract.MAX_START_DELAY.plusNanos(1));
@@ -168,7 +168,7 @@ class ProviderCallTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rejections")
-    void worker_not_allowed_to_send_returns_reason_without_calling_provider(
+    void blocked_worker_reports_why_it_did_not_call_the_provider(
             Supplier<Fence> arranged, ProviderOutcome report) {
         Fence fence = arranged.get();
         assertThat(worker.send(fence)).isEqualTo(report);
@@ -234,7 +234,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void stored_request_that_differs_from_its_refund_is_not_sent() {
+    void refund_is_not_sent_if_its_stored_request_is_corrupt() {
         Fence fence = store.newClaim();
         long job = fence.jobId();
         store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);

@@ -41,7 +41,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void refund_cannot_be_updated_until_providers_response_is_stored() {
+    void refund_cannot_be_updated_until_the_provider_response_is_stored() {
         Fence fence = sendDuringOutage(provider::carryOut);
         assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
         database.refuseConnections(0);
@@ -50,7 +50,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void providers_response_is_stored_even_if_worker_is_stale() {
+    void response_is_stored_even_if_the_worker_is_stale() {
         Fence old = sendDuringOutage(provider::carryOut);
         Fence newest = store.takeOver(old);
         database.refuseConnections(0);
@@ -71,7 +71,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void providers_response_is_stored_once_despite_lost_commit_acknowledgement() {
+    void response_is_not_stored_twice_if_commit_acknowledgement_is_lost() {
         Fence fence = store.newClaim();
         provider.onNextCall(send -> {
             database.loseNextResponseTo("commit");

@@ -61,7 +61,7 @@ class ContractsPageTest {
     }
 
     @Test
-    void documentation_says_never_resent_only_for_providers_where_resending_is_unsafe() {
+    void documentation_says_which_providers_never_get_a_resend() {
         assertThat(Stream.of(Archetype.values())
                         .filter(kind -> LostResponse.line(kind.contract()).contains("never sent again")))
                 .containsExactly(Archetype.LISTS_ONLY_AND_LATE, Archetype.NEITHER_KEY_NOR_LOOKUP);

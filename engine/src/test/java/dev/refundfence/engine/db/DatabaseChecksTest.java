@@ -88,7 +88,7 @@ class DatabaseChecksTest {
     }
 
     @Test
-    void newer_schema_is_accepted_until_its_major_version_changes() {
+    void newer_schema_is_accepted_only_within_the_same_major_version() {
         try (StoreFixture newer = StoreFixture.on(DatabaseServer.shared())) {
             SchemaAccess access = newer.access;
             var migrating = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());

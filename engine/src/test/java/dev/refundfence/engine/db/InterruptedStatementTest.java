@@ -37,7 +37,7 @@ class InterruptedStatementTest {
 
     @ParameterizedTest
     @EnumSource
-    void next_transaction_does_not_get_stale_result(Interruption interruption) {
+    void interrupted_query_does_not_corrupt_the_result_of_the_next_query(Interruption interruption) {
         try (StoreFixture store = StoreFixture.shared();
                 HikariDataSource pool = Databases.pool(store.login(), "interrupted", 1)) {
             long busy = store.accepted();

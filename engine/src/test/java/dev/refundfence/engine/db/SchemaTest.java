@@ -146,7 +146,7 @@ class SchemaTest {
                 "ck_outflows_amount|amount_minor = -1",
                 "ck_outflows_refund_has_its_payment|payment_id = NULL",
             })
-    void check_constraints_reject_invalid_record_of_money_paid_out(String check, String change) {
+    void database_rejects_invalid_payout_rows(String check, String change) {
         long job = store.closedAsSucceeded().jobId();
         assertThatThrownBy(() -> store.asOwner("UPDATE outflows SET " + change + " WHERE job_id = " + job))
                 .isInstanceOf(StatementRejectedException.class)
@@ -154,7 +154,7 @@ class SchemaTest {
     }
 
     @Test
-    void distinguishes_schema_owner_from_restricted_user() {
+    void detects_whether_the_database_user_has_restricted_privileges() {
         assertThat(new DatabaseChecks(store.transactions, store.login()).isUserDeniedDeletingResponses())
                 .isTrue();
         assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())

@@ -62,7 +62,7 @@ class TransactionTest {
     }
 
     @Test
-    void returning_rollback_from_transaction_undoes_its_writes() {
+    void explicit_rollback_undoes_all_writes() {
         String payment = store.payment();
         String answer = store.transactions.run(sql -> {
             reserve(sql, payment, 1);
@@ -73,7 +73,7 @@ class TransactionTest {
     }
 
     @Test
-    void locks_of_vanished_client_expire_within_one_minute() {
+    void database_drops_a_silent_connection_within_one_minute() {
         long silence = store.transactions.read(
                 sql -> sql.fetchSingle("SELECT @@session.wait_timeout").get(0, Long.class));
         assertThat(silence).isLessThanOrEqualTo(60);
@@ -203,7 +203,7 @@ class TransactionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LOCK TABLES payments READ", "SELECT * FROM payments FOR UPDATE"})
-    void during_backup_lock_writes_time_out_without_retry_and_reads_work(String lock) {
+    void database_backup_blocks_writes_but_not_reads(String lock) {
         String payment = store.payment();
         AtomicInteger rounds = new AtomicInteger();
         Transactions transactions = new Transactions(new HikariDataSource());

@@ -88,7 +88,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void refund_status_lookups_are_dispatched_before_queued_bulk_refunds() {
+    void lookups_are_dispatched_before_bulk_refunds() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 5, true);
         Fence lost = store.newStartedSend();
@@ -100,7 +100,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void resend_skips_queue_because_its_idempotency_key_will_expire() {
+    void resend_does_not_wait_behind_new_refunds() {
         limit(ONE_IN_100_SECONDS);
         Fence fence = store.claimed(accept("shop", "single", 4, false).getLast());
         store.begin(fence, NextAction.SEND);
@@ -151,7 +151,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void setting_rate_limit_ends_automatic_slowdown() {
+    void changing_the_rate_limit_cancels_the_automatic_slowdown() {
         var controls = new ProviderControls(store.transactions);
         IntStream.range(0, 1_000).forEach(n -> balances.countRejection(LEDGER));
         admissions.admitDueWork();
@@ -186,7 +186,7 @@ class AdmissionsTest {
         "true, false, 2",
         "true, true, 5",
     })
-    void refund_reserves_rate_limit_for_each_expected_provider_request(
+    void every_request_that_a_refund_needs_counts_toward_the_rate_limit(
             boolean readsPayment, boolean hasEarlierRefund, int permits) {
         String payment = store.payment();
         if (hasEarlierRefund) {
@@ -207,7 +207,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void one_providers_failure_does_not_stop_others() {
+    void failure_to_dispatch_for_one_provider_does_not_affect_other_providers() {
         long job = store.accepted();
         Admissions both = instance(
                 new Admissions.Account(LEDGER, ACCOUNT, CONTRACT), new Admissions.Account("broken", ACCOUNT, CONTRACT));
@@ -227,7 +227,7 @@ class AdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
-    void background_refund_lookups_pause_after_provider_rate_limits_one(boolean rejected, int admittedNext) {
+    void background_lookups_pause_when_the_provider_throttles_them(boolean rejected, int admittedNext) {
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
         var lookUp = (Admissions.Lookup) admissions.admitDueWork().getFirst();
@@ -239,7 +239,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void payment_has_one_lookup_at_a_time() {
+    void lookups_for_the_same_payment_never_run_concurrently() {
         store.closedAsSucceeded();
         store.rows.execute("UPDATE outflows SET next_lookup_at = UTC_TIMESTAMP(6)");
         store.rows.execute("UPDATE payments SET read_due_at = UTC_TIMESTAMP(6) WHERE refunded_minor > 0");
@@ -271,7 +271,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void only_few_refunds_are_dispatched_while_temporal_is_slow() {
+    void dispatcher_waits_while_too_many_dispatched_refunds_are_unclaimed() {
         limit(5);
         accept("shop", "single", 8, false);
         List<Admissions.Work> unclaimed = new ArrayList<>();
@@ -287,7 +287,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void two_individual_refunds_are_still_dispatched_while_bulk_refunds_await_workers() {
+    void unclaimed_bulk_refunds_do_not_block_individual_refunds() {
         limit(5);
         accept("shop", "bulk", 8, true);
         assertThat(admitWithoutClaims()).containsExactly("bulk-0", "bulk-1", "bulk-2");
@@ -307,7 +307,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void only_one_refund_skips_queue_when_rate_limit_is_low() {
+    void low_rate_limit_lets_only_one_refund_start_without_queueing() {
         limit(2);
         admissions.admitDueWork();
         long first = accept("shop", "first", 1, false).getFirst();
@@ -318,7 +318,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void refund_must_queue_if_its_payment_has_another_open_refund() {
+    void refund_is_queued_if_its_payment_has_another_unfinished_refund() {
         limit(100);
         admissions.admitDueWork();
         long job = accept("shop", "two", 2, false).getFirst();
@@ -387,7 +387,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void wakeup_is_scheduled_for_workflow_whose_refund_another_run_finished() {
+    void waiting_workflow_is_woken_even_if_a_duplicate_workflow_finished_the_refund() {
         Fence replaced = store.newClaim();
         assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimResult.Status.BUSY);
         Instant leaseUntil = store.rows.job(replaced.jobId()).getLeaseUntil();
@@ -427,7 +427,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void new_refund_queues_behind_same_payments_open_refund() {
+    void second_refund_of_a_payment_is_queued_while_the_first_is_unfinished() {
         List<ValidRefundRequest> started = new ArrayList<>();
         RefundIntake intake = startingAtOnce(started::add);
         String payment = store.payment();
@@ -443,7 +443,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void refund_is_dispatched_only_once_when_another_payment_has_many_refunds() {
+    void long_queue_does_not_cause_a_refund_to_be_dispatched_twice() {
         limit(100);
         long earlier = accept("shop", "earlier", 1, false).getFirst();
         accept("shop", "many", 20, false);
@@ -482,7 +482,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void dispatcher_scans_only_part_of_one_payments_long_queue() {
+    void dispatcher_reads_a_long_queue_in_several_passes() {
         limit(100);
         accept("shop", "many", 250, false);
         long other = accept("shop", "other", 1, false).getFirst();
@@ -520,7 +520,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void repeating_accepted_refund_request_uses_none_of_providers_rate_limit() {
+    void duplicate_refund_request_does_not_count_toward_the_rate_limit() {
         RefundIntake intake = startingAtOnce(request -> {});
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
@@ -571,7 +571,7 @@ class AdmissionsTest {
 
     @Test
     @Tag("slow")
-    void dispatch_does_not_scan_backlog_or_history() {
+    void dispatcher_reads_few_rows_even_in_a_large_database() {
         try (StoreFixture large = StoreFixture.on(DatabaseServer.shared());
                 HikariDataSource one = Databases.pool(large.login(), "one", 1)) {
             long like = large.accepted();

@@ -63,7 +63,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void five_unanswered_sends_open_the_breaker() {
+    void breaker_opens_after_five_requests_go_unanswered() {
         IntStream.range(0, 4).forEach(n -> send(store.accepted(), BAD_GATEWAY));
         assertThat(isOpen()).isFalse();
 
@@ -103,7 +103,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void single_successful_probe_closes_breaker() {
+    void breaker_closes_as_soon_as_a_trial_refund_succeeds() {
         List<Long> jobs = Stream.generate(store::accepted).limit(3).toList();
         open();
         probeIsDue();
@@ -120,7 +120,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void only_one_instance_sends_probe() {
+    void only_one_instance_sends_the_trial_refund_after_an_outage() {
         open();
         var seen = new CircuitBreaker(LEDGER, 0, probeAt(), null);
 
@@ -130,7 +130,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void three_failed_probes_delay_next_by_30_minutes() {
+    void breaker_waits_30_minutes_after_three_trial_refunds_fail() {
         List<Long> jobs = Stream.generate(store::accepted).limit(4).toList();
         open();
         for (long job : jobs.subList(0, 3)) {
@@ -151,7 +151,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void next_refund_is_tried_immediately_if_probe_never_reached_provider() {
+    void breaker_tries_another_refund_at_once_if_the_provider_was_unreachable() {
         long first = store.accepted();
         long second = store.accepted();
         store.accepted();
@@ -165,7 +165,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void probe_of_crashed_worker_counts_as_failed() {
+    void trial_refund_counts_as_failed_if_its_worker_crashes() {
         long first = store.accepted();
         store.accepted();
         open();
@@ -183,7 +183,7 @@ class CircuitBreakerTest {
 
     @ParameterizedTest
     @CsvSource({"true, READY", "false, MANUAL_REVIEW"})
-    void time_with_open_breaker_does_not_count_toward_retry_deadline(boolean wasOpen, RefundState state) {
+    void provider_outage_does_not_count_toward_the_retry_deadline(boolean wasOpen, RefundState state) {
         long job = store.accepted();
         send(job, UNREACHABLE);
         store.rows.advanceTime(job, "25 HOUR");

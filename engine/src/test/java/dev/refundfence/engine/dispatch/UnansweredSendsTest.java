@@ -15,7 +15,7 @@ class UnansweredSendsTest {
     private final UnansweredSends sends = new UnansweredSends();
 
     @Test
-    void five_consecutive_payments_without_provider_response_indicate_outage() {
+    void timeouts_for_five_payments_in_a_row_count_as_an_outage() {
         assertThat(unanswered("a", "b", "c", "d", "e")).containsExactly(false, false, false, false, true);
     }
 
@@ -33,7 +33,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void timeout_count_is_not_reset_by_unsent_request_or_another_provider() {
+    void only_a_response_from_the_same_provider_resets_its_timeout_count() {
         unanswered("a", "b", "c", "d");
 
         assertThat(send("stripe", "e", new ProviderOutcome.NotSent("unavailable")))
@@ -43,7 +43,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void timeouts_are_no_outage_if_provider_answered_a_newer_request() {
+    void timeouts_do_not_count_as_an_outage_while_the_provider_answers_new_requests() {
         long[] slow = LongStream.generate(sends::begin).limit(5).toArray();
         send("stripe", "quick", DECLINED);
 
@@ -51,7 +51,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void late_response_to_older_request_does_not_reset_timeout_count() {
+    void response_to_a_request_from_before_the_timeouts_does_not_hide_an_outage() {
         long slow = sends.begin();
         unanswered("a", "b", "c", "d");
         sends.completesRun("stripe", "slow", slow, DECLINED);

@@ -43,7 +43,7 @@ class CallResultTest {
     }
 
     @Test
-    void storing_providers_response_twice_saves_it_once() {
+    void duplicate_provider_response_is_stored_only_once() {
         Fence fence = store.newStartedSend();
         assertThat(store.storeResponse(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
@@ -82,7 +82,7 @@ class CallResultTest {
     }
 
     @Test
-    void providers_response_is_matched_to_refund_by_key_after_database_restore() {
+    void response_is_matched_to_the_right_refund_after_a_database_restore() {
         Fence other = store.newStartedSend();
         long restored = store.accepted();
         assertThat(store.calls.store(success(store.rows.key(restored), Rows.withUnknownClaimId(other))))
@@ -94,7 +94,7 @@ class CallResultTest {
     }
 
     @Test
-    void providers_response_for_refund_lost_from_database_affects_no_other_refund() {
+    void response_for_a_lost_refund_is_not_applied_to_another_refund() {
         Fence other = store.newStartedSend();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
         assertThat(store.calls.store(success(lost, Rows.withUnknownClaimId(other))))

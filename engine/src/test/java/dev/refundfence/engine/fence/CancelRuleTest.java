@@ -59,7 +59,7 @@ class CancelRuleTest {
 
     @ParameterizedTest
     @MethodSource("unpaidOutcomes")
-    void allows_cancel_after_send_that_paid_nothing(ProviderOutcome outcome) {
+    void refund_can_be_cancelled_if_sending_it_paid_nothing(ProviderOutcome outcome) {
         send(outcome);
 
         assertCancels();
@@ -85,14 +85,14 @@ class CancelRuleTest {
 
     @ParameterizedTest
     @MethodSource("undecidedOutcomes")
-    void rejects_cancel_if_send_may_have_paid(ProviderOutcome outcome) {
+    void refund_cannot_be_cancelled_if_it_may_have_been_paid(ProviderOutcome outcome) {
         send(outcome);
 
         assertRejects(CancellationResult.AlreadySent.class);
     }
 
     @Test
-    void rejects_cancel_even_if_lookup_found_nothing() {
+    void timed_out_refund_cannot_be_cancelled_even_if_a_lookup_finds_nothing() {
         send(new Unknown("timeout"));
         lookUpAndFindNothing();
 
@@ -100,7 +100,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_cancel_if_only_the_resend_was_declined() {
+    void timed_out_refund_cannot_be_cancelled_even_if_its_resend_is_declined() {
         sendWithoutResponse();
         send(DECLINED);
 
@@ -108,7 +108,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_cancel_while_reported_failure_still_awaits_lookup_at_provider() {
+    void refund_cannot_be_cancelled_until_its_failure_is_confirmed() {
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
         store.storeResponse(fence, SEND, FAILED);
@@ -118,7 +118,7 @@ class CancelRuleTest {
     }
 
     @Test
-    void rejects_cancel_of_possible_duplicate_whose_first_send_timed_out() {
+    void possible_duplicate_cannot_be_cancelled_if_sending_it_timed_out() {
         send(new Unknown("timeout"));
         lookUpAndFindNothing();
         lookUpAndFindNothing();

@@ -47,7 +47,7 @@ class ChangedVerdictTest {
         "PAID_ANOTHER_WAY, PAID_ANOTHER_WAY",
         "MANUAL_REVIEW, MANUAL_REVIEW"
     })
-    void workflow_step_that_contradicts_providers_result_writes_nothing(Verdict verdict, RefundState state) {
+    void workflow_cannot_record_an_outcome_that_contradicts_the_provider(Verdict verdict, RefundState state) {
         Fence fence = claimThatCallsFor(verdict);
 
         assertOtherStepsWriteNothing(fence, verdict);
@@ -62,7 +62,7 @@ class ChangedVerdictTest {
     }
 
     @Test
-    void success_webhook_changes_decision_from_fail_to_complete() {
+    void success_webhook_completes_a_refund_that_was_about_to_fail() {
         Fence fence = claimThatCallsFor(Verdict.FAIL);
         assertThat(writes.preview(fence)).isEqualTo(Verdict.FAIL);
 
@@ -74,7 +74,7 @@ class ChangedVerdictTest {
 
     // If manualReview returned "complete" here, the workflow would alternate between the two steps forever.
     @Test
-    void refund_needs_review_if_provider_returns_another_refunds_id() {
+    void refund_needs_review_if_provider_returns_the_id_of_another_refund() {
         store.callAndWrite(store.newClaim(), SEND, new Succeeded("pr-taken"));
         Fence fence = answered(new Succeeded("pr-taken"));
 

@@ -72,7 +72,7 @@ class ClaimsTest {
     }
 
     @Test
-    void repeating_takeover_claim_still_tells_worker_to_look_up_refund() {
+    void repeating_a_takeover_still_tells_the_worker_to_look_up_the_refund() {
         Fence taken = store.takeOver(store.newClaim());
         ClaimResult again = store.claim(taken.jobId(), taken.claimId());
         assertThat(again.fence()).isEqualTo(taken);
@@ -107,7 +107,7 @@ class ClaimsTest {
     }
 
     @Test
-    void early_claim_returns_time_until_refund_is_due() {
+    void claiming_a_refund_too_early_returns_the_time_left_to_wait() {
         long job = store.accepted();
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
         ClaimResult notDue = store.claim(job);

@@ -37,7 +37,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void unverified_failure_webhook_for_paid_refund_only_schedules_lookup() {
+    void unverified_webhook_cannot_undo_a_paid_refund() {
         long job = store.closedAsSucceeded().jobId();
 
         store.storeWebhook(job, failure("pr-" + job), false);
@@ -49,7 +49,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void concurrent_webhooks_about_returned_refund_restore_balance_once() {
+    void returned_refund_is_credited_only_once_despite_concurrent_webhooks() {
         long job = store.closedAsSucceeded().jobId();
 
         Concurrently.run(Collections.nCopies(12, () -> store.returned(job)));
@@ -92,7 +92,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void failed_refund_stays_failed_when_bank_returns_its_late_payout() {
+    void failed_refund_stays_failed_if_it_is_unexpectedly_paid_and_then_returned() {
         long job = store.closedAsFailed().jobId();
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
@@ -116,7 +116,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void refund_paid_twice_stays_succeeded_until_bank_returns_both_payouts() {
+    void refund_paid_twice_counts_as_returned_only_when_both_payouts_are_returned() {
         long job = store.closedAsSucceeded().jobId();
         store.storeWebhook(job, new Succeeded("second-" + job), true);
         assertThat(cases(job)).containsExactly("paid_twice");

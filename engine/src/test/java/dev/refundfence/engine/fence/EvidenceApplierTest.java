@@ -105,7 +105,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void refund_leaving_manual_review_is_logged_and_loses_review_reason() {
+    void review_reason_is_cleared_when_a_refund_leaves_review() {
         long job = store.reopened(store.inReview().jobId());
         assertThat(store.rows.causes(job)).endsWith("review", "reopened");
         assertThat(store.rows.job(job).getReviewReason()).isNull();
@@ -122,7 +122,7 @@ class EvidenceApplierTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void webhooks_trigger_one_lookup_per_polling_interval(boolean review) {
+    void webhooks_trigger_at_most_one_lookup_per_polling_interval(boolean review) {
         long job = store.reopened(store.inReview().jobId());
         Fence lookUp = store.claimed(job);
         if (review) {
@@ -142,7 +142,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void verified_success_webhook_completes_refund_without_waiting_for_retry_after() {
+    void verified_webhook_completes_a_refund_even_while_the_provider_is_throttling() {
         Fence fence = store.takeOver(store.newStartedSend());
         long job = fence.jobId();
         store.callAndWrite(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
@@ -159,7 +159,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void earlier_failure_webhook_schedules_another_lookup_after_refund_succeeds() {
+    void refund_is_checked_again_if_a_webhook_reported_failure_before_it_succeeded() {
         Fence first = store.newStartedSend();
         long job = first.jobId();
         store.storeWebhook(job, outcome(job, "failed"), false);

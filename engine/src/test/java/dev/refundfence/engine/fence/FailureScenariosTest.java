@@ -210,7 +210,7 @@ class FailureScenariosTest {
 
     /** The response to begin-call's COMMIT is lost, so the worker cannot know whether its call was recorded. */
     @Test
-    void lost_commit_acknowledgement_before_send_leads_to_lookup_instead() {
+    void refund_is_looked_up_instead_of_sent_if_a_commit_is_unconfirmed() {
         Fence first = store.newClaim();
         database.loseNextResponseTo("commit");
         assertThatThrownBy(() -> old.send(first)).isInstanceOf(CommitUnknownException.class);
@@ -240,7 +240,7 @@ class FailureScenariosTest {
 
     /** The response arrives after another worker has taken over. */
     @Test
-    void new_worker_completes_refund_from_stale_workers_success_response() {
+    void new_worker_completes_the_refund_using_the_response_that_a_stale_worker_received() {
         Fence slow = store.newClaim();
         try (Paused<ProviderOutcome> stalled = sendAndStall(slow)) {
             Fence newest = store.takeOver(slow);

@@ -86,7 +86,7 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void fence_with_another_refunds_id_matches_no_row(Statement statement) {
+    void fence_with_wrong_refund_id_matches_no_row(Statement statement) {
         Fence fence = store.newClaim();
 
         assertThat(statement.matches(new Fence(store.newClaim().jobId(), fence.attempt(), fence.claimId())))
@@ -95,7 +95,7 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void fence_with_earlier_attempt_matches_no_row(Statement statement) {
+    void fence_with_outdated_attempt_number_matches_no_row(Statement statement) {
         Fence late = store.newClaim();
         Fence current = store.takeOver(late);
 
@@ -155,7 +155,7 @@ class FenceStatementsTest {
     }
 
     @Test
-    void stale_workers_rejected_update_does_not_change_refunded_total() {
+    void stale_worker_cannot_change_the_refunded_total() {
         Fence fence = store.newStartedSend();
 
         WriteResult result = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {

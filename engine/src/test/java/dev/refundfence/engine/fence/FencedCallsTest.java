@@ -172,7 +172,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void resend_is_allowed_after_30_days_if_nothing_reached_provider() {
+    void refund_that_never_reached_the_provider_can_still_be_sent_30_days_later() {
         Fence again = resending(new NotSent("connection refused"));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 30 DAY");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
@@ -220,7 +220,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void payment_is_not_fetched_by_stale_worker_or_if_provider_lacks_support() {
+    void payment_is_not_fetched_from_the_provider_needlessly() {
         FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
         Fence fence = store.newClaim();
         assertThat(calls.prepareRead(fence)).isNotNull();
@@ -232,7 +232,7 @@ class FencedCallsTest {
     }
 
     @Test
-    void refunded_total_compared_with_provider_excludes_unverified_webhooks() {
+    void refunded_total_ignores_unverified_webhooks() {
         String payment = store.payment();
         Fence paid = store.claimed(store.accepted(payment));
         store.callAndWrite(paid, NextAction.SEND, StoreFixture.succeeded(paid));

@@ -152,7 +152,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void fence_with_wrong_refund_id_cannot_call_or_write() {
+    void worker_cannot_use_its_claim_on_another_refund() {
         Fence own = store.newClaim();
         Fence other = store.newClaim();
         RefundJobsRecord before = store.rows.job(other.jobId());
@@ -195,7 +195,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void completing_refund_repairs_payments_wrong_reserved_amount() {
+    void completing_a_refund_corrects_a_corrupt_payment_balance() {
         Fence fence = store.newStartedSend();
         store.rows.execute("UPDATE payments SET reserved_minor = 0 WHERE payment_id = '"
                 + store.rows.job(fence.jobId()).getPaymentId() + "'");
@@ -226,7 +226,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void rescheduling_refund_stores_next_lookup_time_and_providers_refund_id() {
+    void rescheduled_refund_stores_its_next_lookup_time_and_its_id_at_the_provider() {
         Fence fence = store.newStartedSend();
         RefundStatus refund = Write.RESCHEDULE.by(fence).refund();
         assertThat(refund.state()).isEqualTo(RefundState.READY);
@@ -237,7 +237,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void refund_is_looked_up_if_only_one_of_two_activities_started_sending() {
+    void refund_is_looked_up_if_a_duplicate_activity_may_have_sent_it() {
         Fence fence = store.newClaim();
         assertThat(store.calls.begin(fence, SEND, PaymentRead.NOT_READ, 0, send -> null))
                 .isInstanceOf(Rejected.class);
@@ -258,7 +258,7 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @CsvSource({"PT10M, PT10M", "P999999999999D, PT1H"})
-    void rate_limited_send_is_retried_after_providers_retry_after_delay(Duration retryAfter, Duration expectedDelay) {
+    void throttled_refund_is_retried_after_the_delay_that_the_provider_requested(Duration retryAfter, Duration expectedDelay) {
         Fence fence = store.newStartedSend();
         store.storeResultWithoutResponse(fence, new NotSent("rate_limited", retryAfter));
         RefundStatus refund = store.writes.write(fence).refund();
@@ -275,7 +275,7 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @EnumSource
-    void declined_refund_succeeds_if_verified_success_webhook_arrives_concurrently(RaceMeeting meeting)
+    void verified_success_webhook_overrides_a_concurrent_decline(RaceMeeting meeting)
             throws Exception {
         Fence fence = store.newStartedSend();
         store.storeResponse(fence, SEND, new Declined("card_gone"));
@@ -289,7 +289,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void refund_needs_review_if_provider_returns_another_refunds_id() {
+    void refund_needs_review_if_provider_returns_the_id_of_another_refund() {
         store.callAndWrite(store.newClaim(), SEND, new Succeeded("pr-taken"));
         for (ProviderOutcome outcome : List.of(new Succeeded("pr-taken"), new Pending("pr-taken", "in_transit"))) {
             Fence fence = store.newClaim();

@@ -125,7 +125,7 @@ class HoldsTest {
     }
 
     @Test
-    void full_chargeback_closes_both_callers_and_operators_refund_without_review() {
+    void full_chargeback_closes_all_unsent_refunds_without_review() {
         ValidRefundRequest atDesk = StoreFixture.request(payment, 500);
         store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
         Reports.dispute(store, payment, LOST, 10_000);
@@ -141,7 +141,7 @@ class HoldsTest {
 
     @ParameterizedTest
     @EnumSource
-    void pausing_provider_only_delays_refund_whatever_reason_operator_types(StopReason words) {
+    void reason_given_for_pausing_a_provider_does_not_affect_how_refunds_are_handled(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
                 .change(

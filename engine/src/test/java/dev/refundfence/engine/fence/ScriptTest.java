@@ -80,7 +80,7 @@ class ScriptTest {
 
     // Random scripts rarely reach the next three scenarios.
     @Test
-    void pending_refund_marked_paid_by_operators_is_flagged_for_review() {
+    void refund_is_flagged_if_operators_mark_it_paid_while_the_provider_says_pending() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         var refund = new ScriptedRefund(store);
         play(
@@ -101,7 +101,7 @@ class ScriptTest {
     }
 
     @Test
-    void refund_marked_paid_by_operators_becomes_returned_after_verified_failure_webhook() {
+    void verified_failure_webhook_overrides_operators_who_marked_the_refund_paid() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),
@@ -116,7 +116,7 @@ class ScriptTest {
     }
 
     @Test
-    void providers_retry_after_still_applies_after_webhook_triggers_early_attempt() {
+    void webhook_does_not_shorten_the_retry_delay_that_the_provider_requested() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         Snapshot after = after(List.of(
                 new Operation.Claim(1),

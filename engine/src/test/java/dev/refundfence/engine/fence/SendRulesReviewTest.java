@@ -83,7 +83,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void refund_stays_in_review_while_operators_decision_awaits_approval() {
+    void refund_stays_in_review_while_a_proposed_decision_awaits_approval() {
         String dashboardRefund = Reports.dashboardRefund(store, payment, 1_500);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
         long proposal = propose(Resolution.CONFIRM_NOTHING_MOVED);
@@ -96,7 +96,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void refund_is_not_sent_while_operators_decision_is_unapproved() {
+    void refund_is_not_sent_while_a_proposed_decision_awaits_approval() {
         store.moveToReview(store.claimed(job));
         propose(Resolution.CONFIRM_NOTHING_MOVED);
         store.reopened(job);
@@ -110,7 +110,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void possible_duplicate_is_sent_once_operators_confirm_both_are_owed() {
+    void possible_duplicate_is_sent_after_operators_confirm_that_it_is_owed() {
         Reports.dashboardRefund(store, payment, 1_500);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
 
@@ -131,7 +131,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void operators_resend_does_not_bypass_duplicate_check() {
+    void resend_ordered_by_operators_is_still_checked_for_duplicates() {
         store.moveToReview(store.claimed(job));
         Reports.dashboardRefund(store, payment, 1_500);
 
@@ -142,7 +142,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void one_cent_dashboard_refund_blocks_send_if_duplicate_threshold_is_zero() {
+    void strictest_setting_treats_even_a_one_cent_dashboard_refund_as_a_possible_duplicate() {
         Reports.dashboardRefund(store, payment, 1);
         var strict = new FencedCalls(
                 new Transactions(store.pool, event -> {}, 0),

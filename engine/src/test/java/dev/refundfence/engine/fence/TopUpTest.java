@@ -98,7 +98,7 @@ class TopUpTest {
     }
 
     @Test
-    void reported_shortfall_sums_all_1001_refunds_waiting_for_funds() {
+    void reported_shortage_of_funds_includes_every_waiting_refund() {
         store.queueCopiesOf(store.accepted(), WaitingRefunds.MAX_PER_GROUP);
         store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
 
@@ -132,7 +132,7 @@ class TopUpTest {
     }
 
     @Test
-    void adding_funds_does_not_retry_refund_that_operator_proposed_to_fail() {
+    void adding_funds_does_not_retry_a_refund_that_awaits_approval() {
         long job = waiting(failed("pr-1"));
         assertThat(store.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
@@ -163,7 +163,7 @@ class TopUpTest {
     }
 
     @Test
-    void retry_keeps_new_idempotency_key_despite_late_responses_for_old_key() {
+    void late_response_for_an_old_idempotency_key_does_not_disturb_the_retry() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -187,7 +187,7 @@ class TopUpTest {
     }
 
     @Test
-    void earlier_failure_in_settlement_file_does_not_affect_successful_retry() {
+    void settlement_entry_for_a_failed_attempt_does_not_undo_the_successful_retry() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         release();
@@ -203,7 +203,7 @@ class TopUpTest {
     }
 
     @Test
-    void refund_gets_new_idempotency_key_after_provider_replays_cached_decline() {
+    void refund_gets_a_new_idempotency_key_if_the_provider_cached_a_decline_for_the_old_key() {
         long job = waiting(NO_MONEY);
         String first = key(job);
         release();
@@ -217,7 +217,7 @@ class TopUpTest {
     }
 
     @Test
-    void cached_decline_marks_earlier_timed_out_send_as_declined() {
+    void timed_out_request_counts_as_declined_if_its_resend_returns_a_cached_decline() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -249,7 +249,7 @@ class TopUpTest {
     }
 
     @Test
-    void cached_decline_does_not_apply_to_send_with_older_idempotency_key() {
+    void decline_cached_by_the_provider_applies_only_to_its_own_idempotency_key() {
         long job = store.accepted();
         Fence stalled = stalledSend(job);
         call(job, SEND, failed("pr-1"));

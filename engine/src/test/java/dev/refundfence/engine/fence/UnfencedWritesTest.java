@@ -60,7 +60,7 @@ class UnfencedWritesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"state", "attempt", "claim_id", "lease_until"})
-    void saving_refunds_schedule_throws_if_it_changes_fencing_columns(String column) {
+    void rescheduling_a_refund_cannot_change_the_columns_that_the_fence_checks(String column) {
         assertRejected(store.newClaim().jobId(), refund -> {
                     refund.row.touched(column, true);
                     refund.saveSchedule();
@@ -69,7 +69,7 @@ class UnfencedWritesTest {
     }
 
     @Test
-    void loaded_refund_record_cannot_be_saved_directly() {
+    void refund_row_cannot_be_updated_by_bypassing_the_fence() {
         assertRejected(store.newClaim().jobId(), refund -> {
                     var copy = refund.row();
                     copy.setAttempt(9L);

@@ -29,7 +29,7 @@ class WorkflowTimerTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @Test
-    void dispatcher_wakes_rescheduled_refund_only_after_workflows_own_timer() {
+    void dispatcher_gives_the_workflow_time_to_wake_up_by_itself() {
         RefundJobsRecord row = store.rows.job(rescheduledBy(AN_HOUR).jobId());
 
         assertThat(row.getDueAt()).isEqualTo(row.getNextRunAt().plus(WORKFLOW_HEAD_START));
@@ -62,7 +62,7 @@ class WorkflowTimerTest {
     }
 
     @Test
-    void claimed_refund_is_scheduled_for_dispatch_when_workers_lease_expires() {
+    void claimed_refund_becomes_due_again_when_its_lease_expires() {
         long job = rescheduledBy(AN_HOUR).jobId();
         store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6)");
 

@@ -80,7 +80,7 @@ class DisputesAndOrphansTest {
     }
 
     @Test
-    void unmatched_webhook_is_listed_until_dismissed_or_its_refund_fails() {
+    void unmatched_webhook_is_listed_for_operators_until_it_is_resolved() {
         long dismissed = orphan("re_hand", "pending");
         long unreadable = orphan(null, "unreadable_event");
         long open = orphan("re_open", "succeeded");
@@ -131,7 +131,7 @@ class DisputesAndOrphansTest {
 
     @ParameterizedTest
     @CsvSource({"false", "true"})
-    void chargeback_is_listed_even_if_earlier_dispute_webhook_was_dismissed(boolean isOfOtherAccount) {
+    void dismissing_a_dispute_webhook_does_not_hide_the_chargeback_that_follows(boolean isOfOtherAccount) {
         String payment = UUID.randomUUID().toString();
         for (Dispute.Status status : List.of(Dispute.Status.OPEN, Dispute.Status.LOST)) {
             var event = new WebhookMessage.Disputed(new Dispute(payment, List.of(payment), status, null, null));

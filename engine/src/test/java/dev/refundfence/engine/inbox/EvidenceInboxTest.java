@@ -125,7 +125,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void webhook_for_refund_in_review_triggers_lookup_only_if_untrusted() {
+    void untrusted_webhook_triggers_a_lookup_but_trusted_webhook_does_not() {
         Fence fence = store.newStartedSend();
         store.moveToReview(fence);
 

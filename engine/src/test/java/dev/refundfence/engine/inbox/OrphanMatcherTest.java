@@ -76,7 +76,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void bank_return_reported_before_refund_completes_triggers_lookup_afterwards() {
+    void refund_is_checked_again_if_the_bank_reported_it_returned_before_it_completed() {
         Fence fence = store.newClaim();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);
@@ -87,7 +87,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void concurrent_matchers_match_event_only_once() {
+    void concurrent_matchers_match_a_webhook_only_once() {
         Fence fence = store.newStartedSend();
         storeUnmatched(LEDGER, null, "pr-" + fence.jobId());
         storeProviderRefundId(fence);
@@ -99,7 +99,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void event_with_other_account_or_key_is_not_matched() {
+    void webhook_with_wrong_account_or_idempotency_key_is_not_matched() {
         Fence fence = store.newStartedSend();
         String id = "pr-" + fence.jobId();
         storeUnmatched(Reports.webhooks(StoreFixture.LEDGER, "another", false), null, id);
@@ -111,7 +111,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void new_event_is_matched_despite_large_backlog() {
+    void new_webhook_is_matched_despite_large_backlog() {
         Fence fence = store.newStartedSend();
         String id = "pr-" + fence.jobId();
         long first = storeUnmatched(LEDGER, null, "pr-nobodys");

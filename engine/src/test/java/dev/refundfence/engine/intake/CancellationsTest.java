@@ -92,7 +92,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_succeeds_after_claim_ends_without_sending() {
+    void refund_can_be_cancelled_after_a_worker_releases_it_unsent() {
         Fence fence = store.newClaim();
         store.writes.write(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
@@ -107,7 +107,7 @@ class CancellationsTest {
     }
 
     @Test
-    void caller_cannot_cancel_another_callers_refund() {
+    void caller_can_cancel_only_its_own_refunds() {
         long job = store.accepted();
         RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
 
@@ -137,7 +137,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancelling_through_workflow_is_audited_once() {
+    void repeated_cancellation_by_a_workflow_is_audited_only_once() {
         long job = store.accepted();
 
         assertThat(store.cancels.cancelFromWorkflow(key(job))).isInstanceOf(Cancelled.class);

@@ -50,7 +50,7 @@ class DailyLimitsTest {
     }
 
     @Test
-    void bulk_refunds_cannot_use_last_tenth_of_limit() {
+    void last_tenth_of_the_daily_limit_is_reserved_for_individual_refunds() {
         assertThat(submit(bulk(900))).isEqualTo("Accepted");
         assertThat(submit(bulk(1))).isEqualTo("daily_limit_exceeded");
         assertThat(submit(StoreFixture.request(store.payment(), 100))).isEqualTo("Accepted");
@@ -58,7 +58,7 @@ class DailyLimitsTest {
     }
 
     @Test
-    void one_large_bulk_refund_may_exceed_90_percent_of_daily_limit() {
+    void single_large_bulk_refund_may_use_the_reserved_part_of_the_daily_limit() {
         assertThat(submit(bulk(1_001))).isEqualTo("daily_limit_exceeded");
         assertThat(submit(bulk(901))).isEqualTo("Accepted");
     }

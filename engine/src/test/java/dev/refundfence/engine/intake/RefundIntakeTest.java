@@ -83,7 +83,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void outgoing_event_omits_reason_and_metadata() {
+    void published_event_omits_the_refund_reason_and_metadata() {
         ValidRefundRequest request = with(StoreFixture.request(store.payment(), 1_500), "for Ms Miller", "secret");
         long job = ((Accepted) store.refundIntake.accept(request)).refund().jobId();
         String payload = store.transactions.read(sql ->
@@ -170,7 +170,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void retry_of_rejected_request_is_rejected_even_after_refundable_balance_increases() {
+    void rejected_request_stays_rejected_even_if_the_refundable_balance_grows() {
         String payment = store.payment();
         ValidRefundRequest tooMuch = StoreFixture.request(payment, 10_001);
         Rejected rejected = (Rejected) store.refundIntake.accept(tooMuch);

@@ -28,7 +28,7 @@ class RegistrationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "RUR", "VEF"})
-    void rejects_precious_metals_fund_codes_and_obsolete_currencies(String currency) {
+    void rejects_currency_codes_that_are_not_everyday_money(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOfSatisfying(
                         RegistrationResult.Rejected.class,
@@ -56,7 +56,7 @@ class RegistrationsTest {
         "CREDENTIALS_REJECTED, correct them under refunds.providers.ledger",
         "UNREACHABLE, check refunds.providers.ledger.base-url"
     })
-    void error_from_fetching_payment_says_which_setting_to_check(StopReason reason, String fix) {
+    void failure_to_fetch_a_payment_says_which_setting_to_check(StopReason reason, String fix) {
         var registrations = new Registrations(
                 store.transactions,
                 new ScriptedGateway().failingToFindPayments(reason).alone());

@@ -44,7 +44,7 @@ class RejectedRequestsTest {
     private final String otherCaller = UUID.randomUUID().toString();
 
     @Test
-    void latest_rejection_is_listed_until_request_is_accepted() {
+    void rejected_request_is_listed_until_a_retry_is_accepted() {
         reject(UNKNOWN);
         reject(MISMATCH);
         rejected.deleteResolved();
@@ -68,7 +68,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void dismissing_rejected_request_cancels_later_requests_with_same_key() {
+    void dismissed_request_cannot_be_resubmitted() {
         assertThat(dismiss()).as("a key that was never rejected").isFalse();
         reject(UNKNOWN);
 

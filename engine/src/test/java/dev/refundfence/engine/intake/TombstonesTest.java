@@ -59,7 +59,7 @@ class TombstonesTest {
     }
 
     @Test
-    void operator_cancelling_unknown_key_does_not_block_later_request() {
+    void key_stays_usable_if_an_operator_tries_to_cancel_it_before_its_refund_exists() {
         assertThat(store.cancels.cancelAsOperator(request.key(), "ann"))
                 .isInstanceOf(CancellationResult.NotFound.class);
 

@@ -26,7 +26,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void older_token_keeps_only_roles_that_newer_token_also_has() {
+    void old_token_cannot_restore_a_revoked_role() {
         assertThat(token("ann", 1, "viewer", "reviewer")).containsExactly("viewer", "reviewer");
         assertThat(token("ann", 2, "viewer", "approver")).containsExactly("viewer", "approver");
 
@@ -35,7 +35,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void fewer_roles_win_when_token_timestamps_tie() {
+    void tokens_issued_at_the_same_time_grant_only_the_roles_they_share() {
         token("ann", 1, "viewer", "approver");
         token("ann", 1, "viewer");
 
@@ -43,7 +43,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void same_account_cannot_sign_in_under_new_name() {
+    void renamed_account_cannot_sign_in() {
         token("ann", 1, "reviewer", "approver");
 
         assertThat(token("ann.lee", 2, "reviewer", "approver")).isNull();
@@ -58,7 +58,7 @@ class SsoAccountsTest {
     }
 
     @Test
-    void accounts_of_another_issuer_have_no_roles() {
+    void roles_do_not_carry_over_to_another_identity_provider() {
         token("ann", 1, "reviewer");
 
         assertThat(new SsoAccounts(store.transactions, store.transactions, "https://other").rolesOf("ann"))

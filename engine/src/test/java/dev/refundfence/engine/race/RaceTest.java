@@ -56,7 +56,7 @@ class RaceTest {
     @DisplayName("race:")
     @ParameterizedTest(name = "{0}")
     @MethodSource("table")
-    void two_concurrent_refund_operations_give_result_listed_in_table(RaceRow row) {
+    void each_pair_of_concurrent_operations_gives_the_expected_result(RaceRow row) {
         assertAll(row.line(), Stream.of(RaceMeeting.values()).map(meeting -> () -> meet(row, meeting)));
     }
 

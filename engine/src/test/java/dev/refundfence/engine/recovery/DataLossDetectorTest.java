@@ -74,7 +74,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void recreated_replication_group_counts_as_server_change() {
+    void recreating_the_mysql_replication_group_starts_recovery_mode() {
         anotherInstance(memberOfGroup("first bootstrap")).checkDatabase();
         moveToAnotherServer();
 
@@ -95,7 +95,7 @@ class DataLossDetectorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"DELETE FROM refund_transitions", "UPDATE refund_transitions SET at = at + INTERVAL 1 SECOND"})
-    void lost_refund_update_is_detected_even_if_heartbeat_row_survives(String restore) {
+    void detects_data_loss_that_affects_only_refunds(String restore) {
         store.accepted();
         store.asOwner(restore);
 
@@ -136,7 +136,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void detects_a_second_loss() {
+    void detects_new_data_loss_after_recovery_mode_has_ended() {
         recovery.start(ANN);
         recovery.endWithDataLoss(ANN);
         detector.checkDatabase();
@@ -173,7 +173,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void recovery_mode_keeps_its_original_reason_until_data_loss_is_proven() {
+    void only_proven_data_loss_changes_the_recorded_reason_for_recovery_mode() {
         recovery.start(ANN);
         moveToAnotherServer();
         assertThat(causeAfterCheck()).isEqualTo(OPERATOR);

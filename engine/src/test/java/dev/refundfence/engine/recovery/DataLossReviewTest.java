@@ -70,7 +70,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void unapproved_refund_still_needs_approval_after_data_loss_review() {
+    void data_loss_review_does_not_replace_approval_of_a_refund() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         store.refundIntake.accept(request, new Requester.Operator("ann"));
         long held = store.rows.jobId(request.key());
@@ -87,7 +87,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void refund_stays_in_data_loss_review_after_dispute_is_won() {
+    void winning_a_dispute_does_not_let_a_refund_skip_data_loss_review() {
         desk.dispute(payment, Dispute.Status.OPEN);
         store.recoverFromDataLoss();
 
@@ -97,7 +97,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void running_refund_moves_to_review_instead_of_sending() {
+    void refund_claimed_before_data_loss_needs_review() {
         store.claimed(job);
         store.recoverFromDataLoss();
         assertThat(fixture.state(job)).isEqualTo(RefundState.RUNNING);
@@ -108,7 +108,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void after_data_loss_declined_refund_needs_review_despite_added_funds() {
+    void adding_funds_does_not_let_a_refund_skip_data_loss_review() {
         Fence fence = store.claimed(job);
         store.begin(fence, NextAction.SEND);
         store.storeResponse(fence, NextAction.SEND, new ProviderOutcome.Declined("low", INSUFFICIENT_BALANCE, false));
@@ -124,7 +124,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void refund_stays_in_review_when_operators_lookup_finds_nothing() {
+    void refund_stays_in_review_when_a_lookup_finds_nothing() {
         store.recoverFromDataLoss();
 
         desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
@@ -145,7 +145,7 @@ class DataLossReviewTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void unprocessed_webhook_triggers_lookup_instead_of_review(boolean isProof) {
+    void refund_needs_no_review_if_a_stored_webhook_shows_that_it_was_paid(boolean isProof) {
         ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
         Reports.deliver(store, store.rows.job(job).getProviderKey(), paid, isProof);
 
@@ -188,7 +188,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void new_refund_needs_review_if_another_was_cancelled_after_data_loss() {
+    void cancellation_after_data_loss_makes_the_next_refund_need_review() {
         store.recoverFromDataLoss();
         String other = store.payment();
         store.cancels.cancel(store.rows.key(store.accepted(other)));
@@ -197,7 +197,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void new_refund_needs_no_review_if_another_was_cancelled_before_data_loss() {
+    void cancellation_before_data_loss_does_not_make_the_next_refund_need_review() {
         store.cancels.cancel(store.rows.key(job));
         store.recoverFromDataLoss();
 
@@ -205,7 +205,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void second_data_loss_voids_operators_decision_to_send_refund() {
+    void reviewed_refund_needs_a_new_review_after_a_second_data_loss() {
         store.recoverFromDataLoss();
         desk.apply(desk.proposal(job, SEND_AGAIN));
 
@@ -226,7 +226,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void refund_stays_in_data_loss_review_after_operators_rule_out_duplicate() {
+    void ruling_out_a_duplicate_does_not_let_a_refund_skip_data_loss_review() {
         store.recoverFromDataLoss();
         desk.outside(payment, 1_500, true);
 

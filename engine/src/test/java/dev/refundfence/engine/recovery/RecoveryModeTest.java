@@ -69,7 +69,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void sends_wait_immediately_after_database_server_changes() {
+    void sending_stops_as_soon_as_the_database_moves_to_another_server() {
         recovery.detector().checkDatabase();
         long job = store.accepted();
         store.rows.execute("UPDATE recovery_state SET server = 'the old server'");
@@ -83,7 +83,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void dispatcher_starts_lookups_but_no_sends() {
+    void recovery_mode_allows_lookups_but_does_not_send_refunds() {
         long unanswered = store.newStartedSend().jobId();
         store.rows.expireLease(unanswered);
         store.accepted();
@@ -97,7 +97,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void lookups_webhooks_and_pauses_continue() {
+    void lookups_and_webhooks_still_work_during_recovery() {
         Fence unanswered = store.newStartedSend();
         long job = unanswered.jobId();
         fixture.provider.payLostSend(store.rows.key(job), desk.paymentOf(job), 1_500);
@@ -115,7 +115,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void cancels_are_rejected() {
+    void refunds_cannot_be_cancelled_during_recovery() {
         long job = store.accepted();
         ValidRefundRequest atDesk = StoreFixture.request(store.payment(), 1_500);
         store.refundIntake.accept(atDesk, new Requester.Operator("ann"));
@@ -141,7 +141,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void operator_cannot_resume_provider_or_report_added_funds_during_recovery() {
+    void operator_cannot_restart_sending_during_recovery() {
         Instant pausedAt = controls.change(LEDGER, Change.PAUSE, ANN).changedAt();
         recovery.start(ANN);
 
@@ -153,7 +153,7 @@ class RecoveryModeTest {
 
     @ParameterizedTest
     @CsvSource({"false, MANUAL_REVIEW", "true, READY"})
-    void refunds_retry_deadline_restarts_when_recovery_mode_ends(boolean wasInRecoveryMode, RefundState expected) {
+    void retry_deadline_is_reset_when_recovery_mode_ends(boolean wasInRecoveryMode, RefundState expected) {
         long job = store.accepted();
         store.callAndWrite(store.claimed(job), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));
         store.rows.advanceTime(job, "25 HOUR");
@@ -183,7 +183,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void pause_caused_by_data_loss_mentions_that_provider_was_already_paused() {
+    void pause_reason_after_data_loss_says_that_the_provider_was_already_paused() {
         controls.change(LEDGER, Change.PAUSE, new AuditInfo("bob", "suspected fraud"));
 
         for (int loss = 0; loss < 2; loss++) {
@@ -197,7 +197,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void ending_recovery_as_lossless_is_rejected_if_committed_data_is_missing() {
+    void cannot_end_recovery_without_admitting_detected_data_loss() {
         recovery.detector().checkDatabase();
         recovery.start(ANN);
         // No periodic check has seen this yet.
@@ -211,7 +211,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void ending_recovery_as_lossless_is_rejected_if_database_lacks_workflows_result() {
+    void finished_workflow_reveals_data_loss_if_the_database_lacks_its_result() {
         recovery.detector()
                 .checkWorkflowResults(
                         List.of(new WorkflowResult(store.rows.key(store.accepted()), RefundState.SUCCEEDED)));

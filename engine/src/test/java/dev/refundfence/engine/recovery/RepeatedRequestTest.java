@@ -56,7 +56,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void paid_refund_lost_from_database_is_restored_even_without_refundable_balance() {
+    void lost_record_of_a_paid_refund_is_restored_even_if_nothing_is_refundable() {
         store.refundIntake.accept(StoreFixture.request(payment, 10_000));
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 3_000), true);
 
@@ -73,7 +73,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void request_is_not_matched_to_provider_refund_with_another_key() {
+    void request_is_not_matched_to_a_refund_with_a_different_idempotency_key() {
         Reports.deliver(store, "another-key", refund("re-1", payment, SUCCEEDED), true);
 
         assertExceedsBalance();
@@ -88,7 +88,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void request_is_not_matched_to_failed_provider_refund() {
+    void request_is_not_matched_to_a_refund_that_failed_at_the_provider() {
         Reports.deliver(store, PROVIDER_KEY, refund("re-1", payment, FAILED), true);
         Reports.prove(store, refund("re-2", payment, SUCCEEDED));
 

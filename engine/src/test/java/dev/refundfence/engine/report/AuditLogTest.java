@@ -178,7 +178,7 @@ class AuditLogTest {
     }
 
     @Test
-    void filters_by_operator_action_refund_and_time() {
+    void entries_can_be_filtered() {
         List<Entry> all = log.page(ALL, null, 100);
         assertThat(lines(new Filter("bob", "resume", null, null, null)))
                 .containsExactly("bob resume ledger, paused by ann: incident: over");
@@ -205,7 +205,7 @@ class AuditLogTest {
     }
 
     @Test
-    void audit_entry_for_decision_on_payment_shows_payment_id_and_amount() {
+    void entry_about_a_payment_shows_the_payment_id_and_the_amount() {
         assertThat(log.page(new Filter(null, "reject_resolution", null, null, null), null, 100))
                 .extracting(Entry::caller, Entry::operationKey, Entry::paymentId, Entry::amount)
                 .contains(tuple("shop", null, transferredFrom, new Money(700, "EUR")));

@@ -70,7 +70,7 @@ class AwaitedRefundsTest {
                 "sends_paused = TRUE, pause_reason = 'a test'",
                 "breaker_opened_at = UTC_TIMESTAMP(6), breaker_probe_at = UTC_TIMESTAMP(6)"
             })
-    void caller_waits_only_for_refunds_in_flight_while_provider_is_paused(String stop) {
+    void caller_does_not_wait_for_a_queued_refund_while_the_provider_is_paused(String stop) {
         long queued = store.accepted();
         long inFlight = store.newStartedSend().jobId();
         store.asOwner("INSERT IGNORE INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
@@ -84,7 +84,7 @@ class AwaitedRefundsTest {
     }
 
     @Test
-    void caller_waits_only_for_refunds_in_flight_while_temporal_is_unreachable() {
+    void caller_does_not_wait_for_a_queued_refund_while_temporal_is_unreachable() {
         long queued = store.accepted();
         long inFlight = store.newStartedSend().jobId();
 
@@ -95,7 +95,7 @@ class AwaitedRefundsTest {
     }
 
     @Test
-    void other_caller_with_same_key_gets_no_result() {
+    void caller_cannot_get_the_result_of_a_refund_that_belongs_to_another_caller() {
         RefundKey paid = store.rows.key(store.closedAsSucceeded().jobId());
         RefundKey queued = store.rows.key(store.accepted());
         var strangers = new RefundKey(new Caller("stranger"), paid.operationKey());

@@ -71,7 +71,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_wrong_overpaid_amount_and_refund_whose_payment_is_missing() {
+    void reports_a_corrupted_payment_row() {
         String payment = store.payment();
         store.accepted(payment);
         store.asOwner("UPDATE payments SET excess_minor = 7, caller = 'lost' WHERE payment_id = '" + payment + "'");
@@ -96,7 +96,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_payout_record_that_points_to_missing_refund() {
+    void reports_a_payout_whose_refund_is_missing() {
         long job = completed().jobId();
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id = " + job);
 
@@ -119,7 +119,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_stored_review_case_that_no_longer_matches_its_payment() {
+    void reports_a_review_case_that_is_out_of_date() {
         long job = store.closedAsFailed().jobId();
         String payment = store.rows.job(job).getPaymentId();
         store.storeWebhook(job, new ProviderOutcome.Succeeded("pr-" + job), true);

@@ -60,7 +60,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void cursor_stays_one_minute_behind_to_catch_late_commits() {
+    void cursor_stays_at_least_one_minute_in_the_past() {
         String cursor = feed.after(StoreFixture.SHOP, cursorOfDaysAgo(1)).nextCursor();
 
         assertThat(PageCursor.parse(cursor.substring(cursor.indexOf('.') + 1)).sortTime())
@@ -68,7 +68,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void page_can_end_between_events_with_equal_timestamps() {
+    void pagination_does_not_skip_events_with_equal_timestamps() {
         long first = store.accepted();
         long last = store.accepted();
         Instant at = now().minus(Duration.ofHours(1));
@@ -103,7 +103,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void invalid_or_expired_cursor_returns_gap_flag_and_new_cursor() {
+    void invalid_cursor_returns_a_warning_that_events_may_be_missing() {
 
         assertThat(new String[] {null, epoch() + ".junk", cursorOfDaysAgo(30), cursorOfDaysAgo(-1)})
                 .allSatisfy(cursor -> {
@@ -115,7 +115,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void first_cursor_does_not_skip_event_that_commits_late() {
+    void new_reader_does_not_miss_an_event_whose_commit_is_delayed() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofMinutes(5));
         try (Paused<Integer> stalled = Paused.at(
@@ -128,7 +128,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void feed_lists_remaining_events_after_data_loss_or_expired_cursor() {
+    void caller_can_keep_reading_events_after_its_cursor_becomes_invalid() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofDays(2));
         store.transactions.write(sql -> insertReturn(sql, job, at));

@@ -31,7 +31,7 @@ class QueuePositionsTest {
     }
 
     @Test
-    void position_counts_only_due_refunds_in_same_queue() {
+    void position_counts_only_refunds_that_are_ready_to_send_in_that_queue() {
         long bulk = store.accepted();
         store.asOwner("UPDATE refund_jobs SET bulk = TRUE, lane = 'bulk' WHERE id = " + bulk);
         long claimed = store.newClaim().jobId();

@@ -173,7 +173,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void amount_search_applies_filter_and_limit() {
+    void search_by_amount_respects_filters_and_the_result_limit() {
         assertThat(paymentsOfAmount(text("84.90"), 2)).isEqualTo("eur-new usd");
         assertThat(Stream.of(
                         new RefundFilter("84.90", Set.of(), "ledger", null, null, false, null, null, Ids.ANY),
@@ -203,7 +203,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void finds_payments_older_refund_by_its_amount() {
+    void finds_a_refund_of_a_given_payment_by_amount() {
         RefundQueries queries = new RefundQueries(store.transactions);
 
         assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-3", 200_003L, 1))
@@ -276,7 +276,7 @@ class RefundSearchTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("filters")
-    void pagination_export_and_totals_each_include_every_refund_once(RefundFilter filter, String condition) {
+    void search_results_include_every_matching_refund_exactly_once(RefundFilter filter, String condition) {
         String order =
                 filter.paidOnly() && filter.text() == null ? "booked_at DESC, id DESC" : "created_at DESC, id DESC";
         List<String> expected = store.transactions.read(

@@ -62,7 +62,7 @@ class StallsTest {
     }
 
     @Test
-    void provider_is_reported_unreachable_if_sends_fail_but_lookups_work() {
+    void provider_counts_as_unreachable_if_it_answers_only_lookups() {
         overdue();
         store.callAndWrite(
                 store.takeOver(store.newStartedSend()), NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
@@ -92,7 +92,7 @@ class StallsTest {
     }
 
     @Test
-    void paused_provider_is_not_reported_if_no_refunds_are_due() {
+    void paused_provider_is_not_a_stall_if_there_is_nothing_to_send() {
         store.closedAsFailed();
         store.inReview();
         store.rows.pauseSends("maintenance");
@@ -137,7 +137,7 @@ class StallsTest {
     }
 
     @Test
-    void queue_is_not_stalled_while_workers_process_refunds_of_uncaptured_payments() {
+    void queue_is_not_stalled_while_workers_are_still_attempting_refunds() {
         overdue();
         tryOnce(store.accepted(), NextAction.SEND, new ProviderOutcome.NotSent(StopReason.NOT_CAPTURED));
         assertThat(causes()).isEmpty();
@@ -147,7 +147,7 @@ class StallsTest {
     }
 
     @Test
-    void provider_is_reported_unreachable_if_resends_keep_failing_despite_working_lookups() {
+    void provider_counts_as_unreachable_if_resending_keeps_failing() {
         long refund = acceptedLongAgo();
         for (int sends = 0; sends < 2; sends++) {
             assertThat(causes()).isEmpty();
@@ -169,7 +169,7 @@ class StallsTest {
 
     @Test
     @Tag("slow")
-    void finds_cause_without_scanning_backlog_or_history() {
+    void finds_the_cause_of_a_stall_without_scanning_whole_tables() {
         long front = overdue();
         store.queueCopiesOf(front, 20_000);
         store.rows.execute("UPDATE refund_jobs SET state = 'cancelled', next_run_at = NULL, closed_at = created_at"

@@ -71,7 +71,7 @@ class WorkListTest {
     }
 
     @Test
-    void operator_can_mark_refund_returned_by_bank_as_handled_once() {
+    void refund_returned_by_the_bank_can_be_marked_as_handled_only_once() {
         long returned = store.returned(store.closedAsSucceeded().jobId());
         List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());
 
@@ -85,7 +85,7 @@ class WorkListTest {
     }
 
     @Test
-    void operators_proposal_is_not_listed_after_another_decision_was_applied() {
+    void outdated_proposal_is_not_listed() {
         long job = desk.failed();
         desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
         desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));
@@ -96,7 +96,7 @@ class WorkListTest {
     }
 
     @Test
-    void review_item_shows_its_proposer_and_whether_payment_has_other_refunds() {
+    void item_under_review_shows_who_proposed_a_decision() {
         ExpectedVersion proposed = store.inReview();
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
@@ -155,7 +155,7 @@ class WorkListTest {
     }
 
     @Test
-    void operators_refund_is_listed_as_unpaid_if_caller_cancels_it() {
+    void refund_requested_by_an_operator_is_listed_as_unpaid_if_the_caller_cancels_it() {
         desk.failed();
         store.refundIntake.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);

@@ -63,7 +63,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void payment_is_no_longer_over_refunded_after_its_other_refund_is_cancelled() {
+    void cancelling_an_unsent_refund_clears_an_overpayment() {
         String payment = store.payment(3_000, "EUR");
         long other = store.accepted(payment);
         long job = desk.inReview(payment);
@@ -76,7 +76,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void bank_return_of_oversized_refund_restores_only_captured_amount() {
+    void overpayment_is_cleared_when_the_bank_returns_the_refund() {
         long job = desk.inReview(store.payment(2_000, "EUR"));
         confirm(job, 2_600L);
         store.returned(job);
@@ -84,7 +84,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void late_success_above_refundable_balance_is_recorded_as_overpayment() {
+    void failed_refund_that_later_succeeds_can_cause_an_overpayment() {
         String payment = store.payment(2_000, "EUR");
         long job = desk.inReview(payment);
         desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
@@ -96,7 +96,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void marking_failed_refund_paid_after_unverified_webhook_needs_two_operators() {
+    void marking_a_failed_refund_as_paid_needs_two_operators() {
         long job = desk.failed();
         store.storeWebhook(job, new Succeeded("pr-another"), true);
         assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
@@ -134,7 +134,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void marking_refund_paid_does_not_discard_earlier_failure_webhook() {
+    void failure_webhook_is_kept_when_operators_mark_the_refund_as_paid() {
         long job = desk.inReview();
         store.storeWebhook(job, new Failed("pr-" + job, "returned"), false);
         store.moveToReview(store.claimed(job));

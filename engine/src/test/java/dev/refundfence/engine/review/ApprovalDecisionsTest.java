@@ -47,7 +47,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void approving_or_rejecting_refund_requires_matching_role() {
+    void reviewer_role_can_reject_a_refund_but_cannot_approve_it() {
         Approver reviewers = withStaff(Map.of(
                 "ann", Set.of(OperatorPermissions.Role.REVIEWER), "bob", Set.of(OperatorPermissions.Role.REVIEWER)));
 
@@ -80,7 +80,7 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void new_refund_on_same_payment_does_not_block_rejecting_or_reapproving() {
+    void refund_can_still_be_rejected_after_its_payment_gets_another_refund() {
         RefundKey second = asked();
         ReviewState seen = approvals.look(second);
         approvals.approve(seen, "bob");

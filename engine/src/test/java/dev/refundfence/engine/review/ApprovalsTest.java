@@ -106,7 +106,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void rejecting_operators_refund_frees_its_amount_for_callers_request() {
+    void rejecting_a_refund_frees_its_amount_for_a_new_request() {
         RefundIntake limited =
                 StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
         String payment = store.payment();
@@ -121,7 +121,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void request_gets_temporary_rejection_while_unapproved_refund_reserves_balance() {
+    void rejection_is_temporary_if_an_unapproved_refund_has_reserved_the_balance() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
@@ -133,7 +133,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void operator_request_counts_toward_daily_limit_at_approval() {
+    void refund_requested_by_an_operator_counts_toward_the_daily_limit_once_approved() {
         assertThat(new Approver(store.transactions, dailyLimit(1_499), StoreFixture.STAFF).approve(shown, "bob"))
                 .isEqualTo("DAILY_LIMIT_EXCEEDED");
         assertThat(store.claim(job).result()).isEqualTo(Status.HELD);
@@ -163,7 +163,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void refund_awaiting_approval_is_listed_for_operators_and_starts_workflow() {
+    void refund_awaiting_approval_is_listed_for_operators() {
         assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
                 .extracting(Reviews.OpenReview::id)
                 .containsExactly(job);
@@ -181,7 +181,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void approver_sees_failed_refund_later_reported_successful() {
+    void approver_sees_that_a_failed_refund_may_have_been_paid_after_all() {
         long failed = store.closedAsFailed().jobId();
         RefundKey replacement = replacementOf(failed);
         assertThat(approvals.look(replacement).otherRefundTotals()).isEqualTo(OtherRefundTotals.NONE);

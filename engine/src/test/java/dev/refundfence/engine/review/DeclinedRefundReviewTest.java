@@ -25,7 +25,7 @@ class DeclinedRefundReviewTest {
 
     @ParameterizedTest
     @CsvSource({"DECLINE_UNCLEAR, true", "NOT_CAPTURED, true", "INSUFFICIENT_BALANCE, false"})
-    void manual_payout_is_offered_only_if_decline_certainly_paid_nothing(ReviewReason reason, boolean isDoubtful) {
+    void manual_payout_is_offered_only_if_the_provider_certainly_paid_nothing(ReviewReason reason, boolean isDoubtful) {
         var rejected = store.rejected();
         store.write(rejected, new Decision.ManualReview(reason, Decision.Explanation.because("rejected")));
         store.rows.backdateSends(rejected.jobId(), "2 HOUR");

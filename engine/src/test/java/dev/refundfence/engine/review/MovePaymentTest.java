@@ -102,7 +102,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void payment_cannot_change_caller_after_sent_refund_or_manual_payout() {
+    void payment_cannot_move_to_another_caller_once_money_may_have_been_refunded() {
         String sent = desk.paymentOf(desk.failed());
         desk.apply(desk.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 700L, null, null, null, null)));
 
@@ -133,7 +133,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void batch_line_is_not_refunded_after_payment_changes_caller() {
+    void approved_batch_skips_a_payment_that_moved_to_another_caller() {
         long batch = batches.approved(List.of(line(1_500L)));
 
         desk.apply(move());

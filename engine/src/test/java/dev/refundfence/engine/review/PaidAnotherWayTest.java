@@ -75,7 +75,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void records_both_payouts_when_provider_also_pays_manually_paid_refund() {
+    void refund_paid_both_manually_and_by_the_provider_is_recorded_as_paid_twice() {
         long job = paid(store, RefundState.MANUAL_REVIEW);
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
@@ -151,7 +151,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void unapproved_manual_payout_still_needs_review_after_provider_pays_refund() {
+    void proposed_manual_payout_stays_in_review_when_the_provider_pays_the_refund() {
         long job = desk.failed();
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
 

@@ -60,7 +60,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void operator_cannot_dismiss_refund_or_alert_of_another_payment() {
+    void decision_about_one_payment_cannot_affect_a_different_payment() {
         String other = store.payment();
         Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
         Details itsCase =
@@ -75,7 +75,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void succeeded_refund_becomes_returned_when_operators_dismiss_its_payout() {
+    void operators_can_record_that_a_successful_refund_was_returned() {
         long job = desk.succeeded();
         Details booked = ProposalDetails.ofOutflow(
                 store.reviewState(job).outflows().getFirst().id());
@@ -89,7 +89,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void accepted_over_refund_alert_reappears_when_more_is_refunded() {
+    void dismissed_overpayment_alert_reappears_when_more_is_refunded() {
         desk.outside(payment, 10_200, true);
         assertThat(desk.reasons()).containsExactly("exceeds_captured");
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
@@ -106,7 +106,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void manual_payout_reduces_balance_once_as_soon_as_it_is_proposed() {
+    void manual_payout_reduces_the_balance_as_soon_as_it_is_proposed() {
         long id = desk.waiting(transfer());
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");

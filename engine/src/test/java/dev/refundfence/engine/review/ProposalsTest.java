@@ -177,7 +177,7 @@ class ProposalsTest {
     }
 
     @Test
-    void bulk_lookup_needs_no_approval_but_bulk_marking_as_failed_does() {
+    void marking_refunds_as_failed_in_bulk_needs_approval() {
         assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
@@ -190,7 +190,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @CsvSource({"CONFIRM_SUCCEEDED, book 15.00 EUR", "PAID_ANOTHER_WAY, close 15.00 EUR"})
-    void unconfirmed_refunds_cannot_be_marked_succeeded_or_manually_paid_in_bulk(Resolution resolution, String effect) {
+    void unconfirmed_refunds_cannot_be_marked_as_paid_in_bulk(Resolution resolution, String effect) {
         Proposal proposal = desk.proposal(job, resolution);
 
         assertThat(obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
@@ -220,7 +220,7 @@ class ProposalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void bulk_marking_as_already_paid_is_rejected_if_payment_has_other_refunds(boolean isOtherClosed) {
+    void refund_cannot_be_marked_as_paid_in_bulk_if_its_payment_has_several_refunds(boolean isOtherClosed) {
         long other = desk.inReview(desk.paymentOf(job));
         desk.outside(desk.paymentOf(job), 1_500, true);
         if (isOtherClosed) {

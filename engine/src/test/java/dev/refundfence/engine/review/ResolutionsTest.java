@@ -45,7 +45,7 @@ class ResolutionsTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     @Test
-    void operators_marking_refund_succeeded_updates_balance_and_notifies_caller() {
+    void marking_a_refund_as_succeeded_updates_the_balance_and_notifies_the_caller() {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
@@ -134,7 +134,7 @@ class ResolutionsTest {
 
     @ParameterizedTest
     @CsvSource({"LOOK_UP_AGAIN, reconcile", "SEND_AGAIN, send"})
-    void lookup_or_resend_requested_by_operator_can_start_immediately(Resolution resolution, String action) {
+    void refund_is_ready_for_a_worker_as_soon_as_operators_decide_to_retry(Resolution resolution, String action) {
         long job = desk.inReview();
 
         desk.apply(desk.proposal(job, resolution));
@@ -200,7 +200,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void refund_marked_already_paid_needs_review_if_dashboard_refund_is_dismissed() {
+    void refund_returns_to_review_if_the_dashboard_refund_that_replaced_it_is_dismissed() {
         long job = possibleDuplicate();
         String payment = desk.paymentOf(job);
         Details external = ProposalDetails.ofOutflow(
@@ -221,7 +221,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void unconfirmed_dashboard_refund_is_not_enough_to_mark_refund_already_paid() {
+    void unconfirmed_dashboard_refund_is_not_proof_that_the_customer_was_paid() {
         long job = desk.failed();
         desk.outside(desk.paymentOf(job), 1_500, false);
 

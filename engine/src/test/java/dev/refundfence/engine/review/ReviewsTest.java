@@ -97,7 +97,7 @@ class ReviewsTest {
     }
 
     @Test
-    void successful_refund_that_bank_returned_is_not_listed_for_review() {
+    void refund_leaves_the_review_queue_when_the_bank_returns_the_money() {
         long job = desk.failed();
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
         store.returned(job);

@@ -91,7 +91,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void operator_can_refund_within_limit_without_approval_and_is_audited() {
+    void operator_can_refund_a_small_amount_without_approval() {
         ValidRefundRequest request = seen(payment, 5_000);
 
         assertThat(brief(intake.accept(request, new Requester.Operator("ann")))).isEqualTo(ALONE);
@@ -104,7 +104,7 @@ class SingleOperatorLimitsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SEND_AGAIN", "CONFIRM_SUCCEEDED", "CONFIRM_NOTHING_MOVED", "PAID_ANOTHER_WAY"})
-    void operator_can_resolve_small_refund_without_approval_and_is_audited(Resolution resolution) {
+    void operator_can_resolve_a_small_refund_without_approval(Resolution resolution) {
         long job = desk.inReview(payment);
         assertThat(announced(job, resolution)).isEqualTo(ALONE);
 
@@ -126,7 +126,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void refunds_and_review_decisions_share_daily_limit_that_resets_each_day() {
+    void new_refunds_and_manual_reviews_count_toward_one_daily_limit() {
         refund(payment, 5_000);
         refund(store.payment(), 5_000);
         decide(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED));
@@ -158,7 +158,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void duplicate_request_from_second_tab_is_rejected_or_needs_approval() {
+    void duplicate_request_from_a_second_browser_tab_is_not_paid_automatically() {
         ValidRefundRequest secondTab = seen(payment, 2_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), new Requester.Operator("ann"))))
                 .isEqualTo(ALONE);
@@ -188,7 +188,7 @@ class SingleOperatorLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"10000, alone", "0, waits"})
-    void manual_payout_skips_approval_only_if_provider_confirms_payment_balance(long capturedMinor, String expected) {
+    void manual_payout_needs_approval_unless_the_provider_confirms_the_balance(long capturedMinor, String expected) {
         List<Long> balancesDuringRead = new ArrayList<>();
         var reading = new Resolutions(
                 store.transactions,
@@ -245,7 +245,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void cancelled_refund_counts_toward_daily_limit_but_not_per_payment_limit() {
+    void cancelled_refund_counts_only_toward_the_daily_limit() {
         ValidRefundRequest mistyped = seen(payment, 4_500);
         intake.accept(mistyped, new Requester.Operator("ann"));
         store.cancels.cancelAsOperator(mistyped.key(), "ann");
@@ -256,7 +256,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void amount_that_operator_marks_failed_counts_toward_per_payment_limit() {
+    void marking_a_refund_as_failed_counts_toward_the_limit_per_payment() {
         decide(desk.proposal(desk.inReview(payment), CONFIRM_NOTHING_MOVED));
 
         assertThat(List.of(refund(payment, 3_501), refund(payment, 3_500))).containsExactly(WAITS, ALONE);
@@ -308,7 +308,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void refund_rejected_by_callers_daily_limit_does_not_use_up_operators_limit() {
+    void rejected_request_does_not_count_toward_the_limit() {
         RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
         limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
@@ -383,7 +383,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void dismissing_dashboard_refund_counts_toward_per_payment_limit() {
+    void dismissing_a_dashboard_refund_counts_toward_the_limit_per_payment() {
         long outflow = desk.outside(payment, 2_000, true);
 
         assertThat(List.of(
@@ -395,7 +395,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void application_database_user_cannot_delete_log_of_single_operator_actions() {
+    void application_cannot_delete_the_log_of_actions_taken_without_approval() {
         assertThatThrownBy(() -> store.rows.execute("DELETE FROM acts_alone")).hasStackTraceContaining("denied");
     }
 

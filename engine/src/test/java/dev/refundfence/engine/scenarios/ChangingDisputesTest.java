@@ -40,7 +40,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_when_won_and_lost_webhooks_have_same_timestamp() {
+    void provider_is_queried_when_conflicting_webhooks_have_equal_timestamps() {
         Instant second = Instant.parse("2026-01-01T00:00:00Z");
         List<String> payment = List.of(provider.name);
         books.inbox.store(books.source(), new Dispute("dp", payment, Dispute.Status.LOST, THIRTY, second));
@@ -69,7 +69,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_fetched_again_if_dispute_is_won_during_fetch() {
+    void dispute_won_during_a_lookup_is_still_recorded_as_won() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
         duringRead = () -> {
@@ -85,7 +85,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_when_old_webhook_says_won_dispute_was_lost() {
+    void won_dispute_is_rechecked_when_an_old_webhook_says_it_was_lost() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.WON));
         hint(0);
@@ -116,7 +116,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void dispute_is_still_polled_after_caller_marks_payment_undisputed() {
+    void caller_cannot_stop_the_polling_of_an_open_dispute() {
         report(Dispute.Status.OPEN, 0);
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
 
@@ -178,7 +178,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void redelivered_dispute_won_webhook_does_not_undo_later_chargeback() {
+    void redelivered_old_webhook_does_not_undo_a_new_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.importChargeback(
@@ -190,7 +190,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void chargeback_stays_if_provider_contradicts_late_dispute_won_webhook() {
+    void chargeback_stays_if_a_webhook_wrongly_says_that_the_dispute_was_won() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
 
@@ -201,7 +201,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void outdated_response_saying_dispute_was_won_does_not_undo_later_chargeback() {
+    void outdated_response_does_not_undo_a_new_chargeback() {
         report(Dispute.Status.LOST, 0);
         report(Dispute.Status.WON, 1);
         books.lookUp();
@@ -216,7 +216,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_stays_disputed_despite_outdated_response_saying_dispute_was_won() {
+    void outdated_response_does_not_close_an_open_dispute() {
         report(Dispute.Status.OPEN, 0);
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
@@ -227,7 +227,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_when_old_webhook_shows_different_chargeback_amount() {
+    void chargeback_is_rechecked_when_an_old_webhook_shows_a_different_amount() {
         books.show(dispute(Dispute.Status.LOST));
         var grown = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(5_000, "EUR"), START);
         disputes = List.of(grown);
@@ -239,7 +239,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_when_old_webhook_says_won_dispute_is_open() {
+    void won_dispute_is_rechecked_when_an_old_webhook_says_it_is_open() {
         books.show(dispute(Dispute.Status.WON));
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
@@ -277,7 +277,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void chargeback_in_settlement_file_is_ignored_if_provider_names_another_payment() {
+    void chargeback_is_ignored_if_the_provider_says_it_belongs_to_another_payment() {
         loseOnOtherPayment();
 
         chargeBack();
@@ -318,7 +318,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void caller_reporting_old_chargeback_again_does_not_close_newer_dispute() {
+    void reporting_an_old_chargeback_again_does_not_close_a_new_dispute() {
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.balance().disputed()).isFalse();
@@ -360,7 +360,7 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void operator_is_alerted_when_caller_and_provider_both_report_chargeback(boolean callerFirst) {
+    void operator_is_alerted_if_a_chargeback_may_have_been_counted_twice(boolean callerFirst) {
         List<Runnable> reports = List.of(
                 () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false),
                 () -> report(Dispute.Status.LOST, 0));

@@ -70,7 +70,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void operators_can_close_dispute_as_lost_although_webhook_said_open() {
+    void operators_can_close_a_dispute_that_a_webhook_reported_as_open() {
         books.importChargeback(
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         report(Dispute.Status.OPEN, 1);
@@ -81,7 +81,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_dispute_as_lost_flags_callers_chargeback_as_possible_duplicate() {
+    void closing_a_dispute_as_lost_flags_a_chargeback_that_may_be_counted_twice() {
         store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
 
         store.decide(closing("dp", 3_000L));
@@ -122,7 +122,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_keeps_waiting_after_dispute_closes_if_caller_marked_payment_disputed() {
+    void refund_keeps_waiting_while_the_caller_still_says_the_payment_is_disputed() {
         store.disputes.setDisputed(SHOP, provider.name, true);
         assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionResult.Rejected.class);

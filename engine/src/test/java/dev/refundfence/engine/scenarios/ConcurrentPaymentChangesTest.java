@@ -65,7 +65,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void incomplete_refund_list_is_fetched_again_after_our_refund_finishes() {
+    void incomplete_list_of_refunds_is_fetched_again() {
         long job = books.accept(3_000);
         rejection = new ProviderOutcome.Declined("card_gone");
         books.turn(job, () -> {
@@ -135,7 +135,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void second_chargeback_invalidates_review_page_that_operator_has_open() {
+    void second_chargeback_makes_an_open_review_page_outdated() {
         tell(Dispute.Status.LOST, 60);
         String seen = version();
 
@@ -145,7 +145,7 @@ class ConcurrentPaymentChangesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_webhook_invalidates_review_page_that_operator_has_open() {
+    void webhook_about_a_refund_makes_an_open_review_page_outdated() {
         turn(books.accept(3_000));
         String seen = version();
 

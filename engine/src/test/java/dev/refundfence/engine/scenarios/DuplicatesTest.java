@@ -66,7 +66,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void operators_refund_is_sent_if_operator_saw_earlier_equal_refund() {
+    void operator_can_knowingly_refund_an_equal_amount_a_second_time() {
         turn(books.accept(3_000));
 
         turn(requestHavingSeen(DESK, 3_000, 7_000));
@@ -81,7 +81,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void callers_refund_needs_review_after_operator_refunded_similar_amount() {
+    void refund_needs_review_if_an_operator_already_refunded_a_similar_amount() {
         turn(books.askAsOperator(3_000));
 
         assertPossibleDuplicate(books.accept(3_490));
@@ -116,7 +116,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_can_refund_difference_after_marking_refund_already_paid() {
+    void operator_can_refund_the_rest_if_a_dashboard_refund_paid_too_little() {
         long job = alreadyPaid(3_490);
 
         turn(requestHavingSeen(DESK, 490, 7_000));
@@ -130,7 +130,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3000, 0", "3490, 490"})
-    void refund_marked_already_paid_needs_attention_if_customer_received_less(long minor, long difference) {
+    void refund_is_listed_as_unpaid_if_the_dashboard_refund_that_replaced_it_was_too_small(long minor, long difference) {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, minor, 7_000);
         refundInDashboard();
@@ -143,7 +143,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_if_dashboard_refund_that_replaced_ours_is_returned() {
+    void alerts_if_the_bank_returns_a_dashboard_refund_that_replaced_our_refund() {
         alreadyPaid(3_490);
         turn(requestHavingSeen(DESK, 490, 7_000));
 
@@ -155,7 +155,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void alerts_when_dashboard_refund_that_replaced_ours_fails_despite_later_refund() {
+    void unrelated_refund_does_not_hide_that_a_customer_was_left_unpaid() {
         alreadyPaid(3_000);
         assertThat(turn(requestHavingSeen(DESK, 4_000, 7_000))).isEqualTo("succeeded");
 
@@ -165,7 +165,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_can_be_marked_already_paid_again_after_new_dashboard_refund() {
+    void second_dashboard_refund_can_replace_our_refund_after_the_first_one_fails() {
         long job = alreadyPaid(3_000);
         failDashboardRefund();
         refundInDashboard();
@@ -176,7 +176,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_is_flagged_even_if_operator_saw_equal_cancelled_refund() {
+    void cancelled_refund_does_not_hide_a_possible_duplicate() {
         long shop = books.accept(3_000);
         long desk = requestHavingSeen(DESK, 3_000, 7_000);
         store.cancels.cancel(store.rows.key(shop));
@@ -187,7 +187,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void resend_is_checked_for_duplicates_although_operators_dismissed_earlier_warning() {
+    void refund_is_checked_for_duplicates_again_before_it_is_resent() {
         turn(books.accept(3_000));
         long job = books.accept(3_000);
         putInReview(job);
@@ -230,7 +230,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void approved_duplicate_needs_review_again_after_another_dashboard_refund() {
+    void reviewed_refund_needs_review_again_after_a_new_dashboard_refund() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -254,7 +254,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_not_sent_while_operators_proposal_is_unapproved() {
+    void refund_is_not_sent_while_a_proposal_about_it_awaits_approval() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -281,7 +281,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"1500, [paid_twice]", "1499, []"})
-    void operator_is_alerted_if_later_dashboard_refund_is_at_least_half_ours(long minor, String cases) {
+    void alerts_if_a_dashboard_refund_repeats_at_least_half_of_our_refund(long minor, String cases) {
         turn(books.accept(3_000));
 
         books.tell(provider.event(provider.make(null, minor), DashboardProvider.Form.FULL));
@@ -304,7 +304,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_if_failed_refund_is_redone_at_desk_and_dashboard() {
+    void alerts_if_a_failed_refund_is_replaced_both_at_the_desk_and_in_the_dashboard() {
         failed();
         rejection = null;
         assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");

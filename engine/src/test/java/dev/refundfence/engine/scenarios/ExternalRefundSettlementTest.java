@@ -60,7 +60,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void later_settlement_file_moves_refund_only_if_its_payment_was_unknown() {
+    void settlement_file_cannot_move_a_refund_away_from_a_known_payment() {
         String id = provider.make(null, 3_000).id;
         books.register().importLine(line(id, "unknown", "charge-unknown"));
         store.paymentIntake.register(new Payment(
@@ -77,7 +77,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void refund_listed_with_only_charge_id_is_matched_by_asking_provider() {
+    void provider_is_asked_which_payment_a_refund_in_the_settlement_file_belongs_to() {
         books.register().importLine(line(provider.make(null, 3_000).id, "charge-" + provider.name));
         silent = true;
         books.lookUp();

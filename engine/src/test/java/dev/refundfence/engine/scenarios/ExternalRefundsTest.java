@@ -114,7 +114,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void ignores_refund_of_same_payment_id_in_another_provider_account() {
+    void ignores_refunds_made_in_a_different_provider_account() {
         books.inbox.store(Reports.webhooks(LEDGER, "before", false), provider.event(provider.make(null, 1), Form.FULL));
         books.register();
         books.inbox.store(Reports.webhooks(LEDGER, "after", false), provider.event(provider.make(null, 1), Form.FULL));
@@ -159,7 +159,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void operator_can_mark_refund_paid_only_by_matching_dashboard_refund() {
+    void dashboard_refund_must_match_our_refund_to_count_as_its_payout() {
         long job = books.register().accept(3_000);
         Refund same = byHand(3_000);
         Refund larger = byHand(4_000);
@@ -185,7 +185,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void operator_cannot_mark_refund_paid_by_mismatched_unconfirmed_refund() {
+    void unconfirmed_refund_must_match_our_refund_to_count_as_its_payout() {
         long job = books.register().accept(500);
         byHand(500);
         books.lookUp();
@@ -214,7 +214,7 @@ class ExternalRefundsTest {
 
     /** It once did, and with hundreds of refunds those reads delayed every response, so that more webhooks came first. */
     @Test
-    void webhook_arriving_before_providers_response_causes_no_extra_payment_lookup() {
+    void early_webhook_about_our_refund_causes_no_extra_lookup() {
         long first = books.register().accept(3_000);
         losesResponses = true;
         books.turn(first);
@@ -232,7 +232,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void failure_webhook_is_still_verified_after_late_success_response() {
+    void successful_response_does_not_cancel_the_check_of_a_failure_webhook() {
         Fence fence = store.newClaim();
         String id = "pr-" + fence.jobId();
         Reports.hint(store, new ReportedRefund(id, List.of(), null, Status.FAILED));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class HiddenChangesTest extends ReadablePayment {
     @Test
-    void operator_is_alerted_if_refund_reverts_to_pending_during_lookup() {
+    void alerts_if_a_successful_refund_becomes_pending_again_during_a_lookup() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -36,7 +36,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_if_refund_reverts_to_pending_despite_late_success_webhook() {
+    void outdated_success_webhook_does_not_hide_that_a_refund_is_pending_again() {
         duringSend = () -> {
             var refund = provider.refunds.getFirst();
             var older = provider.event(refund, DashboardProvider.Form.FULL);
@@ -52,7 +52,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void succeeded_refund_is_rechecked_when_slow_lookup_says_pending() {
+    void successful_refund_is_rechecked_if_a_slow_lookup_says_it_is_pending() {
         List<OutflowLookups.Claim> slow = new ArrayList<>();
         duringSend = () -> {
             books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
@@ -76,7 +76,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void our_returned_refund_is_detected_while_verifying_dashboard_refund() {
+    void checking_a_dashboard_refund_also_reveals_that_the_bank_returned_our_refund() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -87,7 +87,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void expected_refunded_total_excludes_refund_that_webhook_reported_failed() {
+    void refund_reported_as_failed_is_left_out_of_the_total_we_expect_at_the_provider() {
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
@@ -98,7 +98,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_still_polled_after_operators_dismiss_alert_about_failed_lookups() {
+    void dismissing_an_alert_does_not_stop_the_polling_of_a_payment() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -135,7 +135,7 @@ class HiddenChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"PENDING", "FAILED"})
-    void new_refund_waits_while_earlier_refunds_possible_failure_is_verified(ReportedRefund.Status reported) {
+    void new_refund_waits_while_the_outcome_of_the_previous_refund_is_in_doubt(ReportedRefund.Status reported) {
         turn(books.accept(3_000));
         var first = provider.refunds.getFirst();
         books.tell(provider.event("late", first, reported, DashboardProvider.Form.FULL));

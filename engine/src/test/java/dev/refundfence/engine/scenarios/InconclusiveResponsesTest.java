@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InconclusiveResponsesTest extends ReadablePayment {
 
     @Test
-    void failed_payment_lookup_is_retried_if_it_showed_lower_refunded_total() {
+    void failed_lookup_is_retried_if_it_suggests_that_a_refund_was_returned() {
         long paid = books.accept(3_000);
         assertThat(turn(paid)).isEqualTo("succeeded");
         answer = new PaymentRead.NoResponse(
@@ -40,7 +40,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void extra_amount_in_providers_refunded_total_reduces_balance_until_dismissed() {
+    void unexplained_refunded_amount_reduces_the_balance_until_operators_dismiss_it() {
         var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
         answer = new PaymentRead.Described(
                 new Money(OnePayment.CAPTURED, "EUR"),
@@ -90,7 +90,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void returned_refund_is_detected_even_if_provider_lists_only_some_refunds() {
+    void refund_returned_by_the_bank_is_detected_even_if_the_provider_omits_some_refunds() {
         long paid = books.accept(3_000);
         turn(paid);
         provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
@@ -124,7 +124,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_after_operators_marked_ours_succeeded_raises_double_refund_alert() {
+    void alerts_if_a_dashboard_refund_duplicates_a_refund_confirmed_by_operators() {
         rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
@@ -160,7 +160,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void reversal_of_unknown_chargeback_is_verified_once_its_payment_is_registered() {
+    void reversed_chargeback_is_checked_with_the_provider_once_its_payment_is_registered() {
         String late = provider.name + "-late";
         disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
         books.importChargeback(
@@ -175,7 +175,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_when_settlement_file_reverses_unknown_chargeback() {
+    void provider_is_queried_when_a_settlement_file_reverses_an_unknown_chargeback() {
         disputes = List.of(dispute(Dispute.Status.LOST));
         books.importChargeback(new ReportedRefund(
                 "dp", List.of(provider.name), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
@@ -186,7 +186,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_when_settlement_file_reverses_chargeback_of_won_dispute() {
+    void won_dispute_is_rechecked_when_a_settlement_file_reverses_its_chargeback() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         disputes = List.of(dispute(Dispute.Status.WON));
         books.show(disputes.getFirst());
@@ -202,7 +202,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void webhook_removes_chargeback_that_settlement_file_put_on_wrong_payment(boolean eventIsFirst) {
+    void webhook_removes_a_chargeback_that_was_recorded_on_the_wrong_payment(boolean eventIsFirst) {
         String charge = "charge-" + provider.name;
         var lost = new Dispute("dp", List.of("not-" + provider.name, charge), Dispute.Status.LOST, THIRTY, null);
         if (eventIsFirst) {
@@ -219,7 +219,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_fetched_again_when_settlement_file_reassigns_its_dismissed_chargeback() {
+    void payment_is_rechecked_when_its_dismissed_chargeback_moves_to_another_payment() {
         books.importChargeback(
                 new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);

@@ -77,7 +77,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void balance_is_restored_once_provider_confirms_refund_was_returned() {
+    void balance_is_restored_when_the_provider_confirms_that_the_bank_returned_a_refund() {
         send(success);
         store.storeWebhook(job, failure, false);
 
@@ -100,7 +100,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void webhook_about_another_refund_reduces_balance_while_ours_is_being_sent() {
+    void unknown_refund_reduces_the_balance_even_while_our_refund_is_being_sent() {
         succeedsWhileTelling(new Succeeded("second-" + job));
 
         assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);
@@ -115,7 +115,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void failure_webhook_is_rechecked_after_stale_lookup_shows_success() {
+    void failure_webhook_is_checked_again_even_if_the_first_lookup_shows_success() {
         send(new Unknown("http_500"));
         store.storeWebhook(job, failure, false);
 

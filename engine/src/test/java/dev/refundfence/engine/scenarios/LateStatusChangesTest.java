@@ -65,7 +65,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void failed_dashboard_refund_is_detected_while_verifying_second_one() {
+    void checking_a_new_dashboard_refund_reveals_that_the_previous_one_failed() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
 
@@ -76,7 +76,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void returned_refund_is_detected_although_new_refund_keeps_total_unchanged() {
+    void new_refund_of_an_equal_amount_does_not_hide_that_the_bank_returned_a_refund() {
         long first = books.accept(3_000);
         turn(first);
         duringSend = () -> {
@@ -92,7 +92,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_that_failed_before_success_response_arrived_does_not_stay_succeeded() {
+    void outdated_success_response_does_not_hide_that_a_refund_failed() {
         duringSend = () -> {
             provider.refunds.getFirst().status = Status.FAILED;
             hint(3_000);
@@ -107,7 +107,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void over_refund_alert_reopens_when_pending_refund_succeeds() {
+    void overpayment_alert_reopens_when_a_pending_refund_succeeds() {
         turn(books.accept(10_000));
         change(0, Status.PENDING);
         provider.make(null, 10_000);
@@ -120,7 +120,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void marking_dismissed_refund_succeeded_again_needs_second_operator() {
+    void restoring_a_dismissed_refund_needs_a_second_operator() {
         long job = books.accept(3_000);
         turn(job);
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
@@ -146,7 +146,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void balance_is_restored_when_dashboard_refund_fails_for_second_time() {
+    void balance_is_restored_when_a_dashboard_refund_fails_a_second_time() {
         confirmAfterReturn();
         provider.refunds.getFirst().status = Status.SUCCEEDED;
         books.lookUp();
@@ -159,7 +159,7 @@ class LateStatusChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"FULL, false", "FULL, true", "THIN, false"})
-    void failure_webhook_for_refund_confirmed_by_operators_only_raises_alert(
+    void failure_webhook_does_not_undo_a_refund_that_operators_confirmed(
             DashboardProvider.Form form, boolean isProof) {
         confirmAfterReturn();
 
@@ -177,7 +177,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void alerts_once_if_provider_says_refund_confirmed_by_operators_failed() {
+    void provider_contradicting_the_operators_raises_only_one_alert() {
         confirmAfterReturn();
 
         store.rows.backdateHints(provider.name, "2 HOUR");
@@ -256,7 +256,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_dispute_reduces_balance_when_reopened_and_lost_again() {
+    void dismissed_dispute_reduces_the_balance_if_it_is_lost_again() {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
             books.show(dispute(status));
         }
@@ -282,7 +282,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void settlement_file_row_is_matched_to_returned_refund_by_idempotency_key() {
+    void row_in_a_settlement_file_is_matched_to_our_refund_by_idempotency_key() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -298,7 +298,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_not_sent_if_provider_still_lists_dismissed_dashboard_refund() {
+    void dismissed_dashboard_refund_still_blocks_sending_if_the_provider_lists_it() {
         provider.make(null, 3_000);
         long job = books.accept(3_000);
         PaymentRead whole = answer;

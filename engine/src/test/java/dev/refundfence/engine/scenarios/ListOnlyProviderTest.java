@@ -63,7 +63,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void providers_refund_list_is_fetched_before_sending_each_refund() {
+    void existing_refunds_are_fetched_before_each_new_refund_is_sent() {
         assertThat(List.of(turn(books.accept(3_000)), turn(books.accept(3_000))))
                 .containsOnly("succeeded");
         assertThat(reads).isEqualTo(2);
@@ -93,7 +93,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void operators_refund_needs_review_if_provider_lists_equal_dashboard_refund() {
+    void refund_requested_by_an_operator_needs_review_if_an_equal_dashboard_refund_exists() {
         provider.make(null, 3_000);
 
         assertThat(stateAfterLookups(books.askAsOperator(3_000))).isEqualTo("manual_review");
@@ -106,7 +106,7 @@ class ListOnlyProviderTest {
         "true, false, succeeded",
         "false, false, succeeded"
     })
-    void refund_needs_review_if_provider_confirms_equal_refund_from_settlement_file(
+    void possible_duplicate_in_a_settlement_file_causes_review_only_if_it_is_real(
             boolean lists, boolean real, String end) {
         ways = lists ? ways : List.of(LookupWay.PROVIDER_ID);
         String id = real ? provider.make(null, 3_000).id : "re-false-" + provider.name;
@@ -136,7 +136,7 @@ class ListOnlyProviderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void refund_is_not_sent_if_dashboard_refund_carries_another_refunds_key(boolean ofThisPayment) {
+    void dashboard_refund_blocks_a_duplicate_even_if_it_carries_one_of_our_keys(boolean ofThisPayment) {
         String payment = ofThisPayment ? provider.name : "other-" + provider.name;
         store.paymentIntake.register(new Payment(
                 StoreFixture.SHOP,
@@ -153,7 +153,7 @@ class ListOnlyProviderTest {
     }
 
     @Test
-    void refund_needs_review_if_failed_dashboard_refund_was_redone_without_webhook() {
+    void failed_dashboard_refund_does_not_hide_a_second_one_that_succeeded() {
         var failed = provider.make(null, 3_000);
         failed.status = Status.FAILED;
         books.tell(provider.event(failed, DashboardProvider.Form.FULL));

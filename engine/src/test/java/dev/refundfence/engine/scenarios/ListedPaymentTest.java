@@ -49,7 +49,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void providers_refund_list_is_fetched_when_decline_suggests_dashboard_refund() {
+    void existing_refunds_are_fetched_if_a_declined_refund_may_already_be_paid() {
         hint = new PaymentHint(List.of(), new Money(0, "EUR"));
         provider.make(null, 10_000);
         rejected();

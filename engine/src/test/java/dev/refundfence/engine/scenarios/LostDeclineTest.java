@@ -70,7 +70,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "REQUEST_IS_LOST RESPONSE_IS_LOST"})
-    void refund_declined_for_low_balance_awaits_top_up_even_if_response_is_lost(String faults) {
+    void refund_waits_for_funds_even_if_the_response_that_declined_it_is_lost(String faults) {
         inject(faults);
 
         work();
@@ -83,7 +83,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "RESPONSE_IS_LOST REQUEST_IS_LOST"})
-    void refund_is_paid_once_after_top_up_despite_lost_response(String faults) {
+    void refund_is_paid_once_if_a_response_is_lost_after_funds_are_added(String faults) {
         work();
         topUp();
         inject(faults);

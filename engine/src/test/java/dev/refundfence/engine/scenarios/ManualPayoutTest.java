@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualPayoutTest extends ReadablePayment {
 
     @Test
-    void callers_retry_needs_review_after_refund_was_paid_manually() {
+    void retry_by_the_caller_needs_review_after_a_manual_payout() {
         long job = failed();
         rejection = null;
 
@@ -112,7 +112,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void payout_is_rejected_if_provider_cannot_fully_verify_payment() {
+    void manual_payout_is_rejected_if_the_payment_cannot_be_checked_with_the_provider() {
         long job = failed();
 
         for (PaymentRead useless : List.of(
@@ -137,7 +137,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_plus_dashboard_refund_raises_no_alert_if_both_are_owed() {
+    void manual_payout_raises_no_duplicate_alert_if_operators_confirmed_that_it_is_owed() {
         long job = failed();
         refundInDashboard();
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
@@ -149,7 +149,7 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
-    void recorded_payout_reduces_balance_even_if_provider_is_unavailable() {
+    void manual_payout_reduces_the_balance_even_if_the_provider_is_unavailable() {
         answer = new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         var proposed = (ResolutionResult.AwaitingApproval)
                 books.resolutions.propose(transferOf(3_000), Resolutions.DecisionMode.SINGLE);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class MissedProviderReportsTest extends ReadablePayment {
 
     @Test
-    void returned_refund_is_detected_even_after_earlier_false_report_of_return() {
+    void false_report_of_a_returned_refund_does_not_hide_a_later_true_report() {
         long job = books.accept(3_000);
         turn(job);
         var paid = provider.refunds.getFirst();
@@ -44,7 +44,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_polled_until_provider_lists_refunds_that_explain_its_total() {
+    void payment_is_polled_until_its_refunded_total_is_explained() {
         hint(3_000);
         confirm(OutflowKind.UNEXPLAINED);
         answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
@@ -63,7 +63,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void ignored_transaction_reduces_balance_once_provider_shows_it_as_refund() {
+    void transaction_reduces_the_balance_once_it_turns_out_to_be_a_refund() {
         var entry = provider.make(null, 3_000);
         showsNoRefund = true;
         books.tell(provider.event(entry, DashboardProvider.Form.FULL));
@@ -106,7 +106,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_is_rejected_while_refund_webhook_without_amount_is_unverified() {
+    void manual_payout_is_rejected_while_a_webhook_suggests_the_customer_may_be_paid() {
         long job = failed();
         provider.make(null, 3_000);
 
@@ -118,7 +118,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void drop_in_providers_refunded_total_reveals_returned_refund() {
+    void drop_in_the_refunded_total_reveals_that_the_bank_returned_a_refund() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -132,7 +132,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void declined_refund_is_closed_as_paid_after_full_chargeback() {
+    void full_chargeback_closes_a_declined_refund_as_already_paid() {
         rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -174,7 +174,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_once_dashboard_refunds_add_up_to_half_ours() {
+    void several_small_dashboard_refunds_together_raise_a_duplicate_alert() {
         long job = books.accept(3_000);
         turn(job);
         var later = provider.make(null, 1_000);
@@ -254,7 +254,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_still_polled_when_success_response_contradicts_pending_webhook() {
+    void successful_refund_is_still_polled_if_a_webhook_said_it_was_pending() {
         long job = books.accept(3_000);
         var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         books.tell(provider.event("bounced", ours, Status.PENDING, DashboardProvider.Form.FULL));
@@ -267,7 +267,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void pending_dashboard_refund_still_reduces_balance_if_provider_later_denies_it() {
+    void pending_dashboard_refund_still_counts_if_the_provider_stops_showing_it() {
         var refund = provider.make(null, 3_000);
         change(refund, Status.PENDING);
 
@@ -278,7 +278,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_if_refund_reverts_to_pending_before_success_response() {
+    void alerts_if_a_refund_is_pending_again_by_the_time_its_success_response_arrives() {
         long job = books.accept(3_000);
         duringSend = () -> change(provider.refunds.getFirst(), Status.PENDING);
         assertThat(turn(job)).isEqualTo("succeeded");
@@ -317,7 +317,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void settlement_file_refund_without_payment_id_is_matched_after_provider_outage() {
+    void refund_in_a_settlement_file_is_matched_to_its_payment_once_the_provider_responds() {
         var outside = provider.make(null, 3_000);
         unanswered = outside.id;
         books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));

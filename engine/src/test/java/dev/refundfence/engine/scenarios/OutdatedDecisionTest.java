@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutdatedDecisionTest extends ReadablePayment {
 
     @Test
-    void providers_refund_amount_overrides_settlement_file_amount_that_operators_confirmed() {
+    void provider_can_correct_an_amount_that_operators_confirmed_from_a_settlement_file() {
         var byHand = provider.make(null, 3_000);
         books.importLine(
                 new ReportedRefund(byHand.id, List.of(provider.name), new Money(4_000, "EUR"), Status.SUCCEEDED));
@@ -39,7 +39,7 @@ class OutdatedDecisionTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void providers_lower_refund_amount_overrides_amount_entered_by_operators(boolean listedBefore) {
+    void amount_reported_by_the_provider_overrides_a_higher_amount_entered_by_operators(boolean listedBefore) {
         var byHand = provider.make(null, 3_000);
         long other = books.accept(4_000);
         if (listedBefore) {
@@ -73,7 +73,7 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
-    void chargeback_in_settlement_file_invalidates_review_page_that_operator_has_open() {
+    void chargeback_in_a_settlement_file_makes_an_open_review_page_outdated() {
         String dispute = "dp-" + provider.name;
         books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);

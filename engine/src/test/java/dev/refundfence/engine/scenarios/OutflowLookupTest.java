@@ -95,7 +95,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT", "MERCHANT_REFERENCE"})
-    void returned_refund_is_detected_by_id_by_list_or_by_reference(LookupWay way) {
+    void every_lookup_method_detects_that_the_bank_returned_a_refund(LookupWay way) {
         ways = List.of(way);
         long job = comesBack();
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
@@ -129,7 +129,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT"})
-    void refund_unknown_to_provider_is_discarded_only_if_settlement_file_reported_it(LookupWay way) {
+    void refund_from_a_settlement_file_is_discarded_if_the_provider_does_not_know_it(LookupWay way) {
         ways = List.of(way);
         byHand(500);
         books.tell(provider.event(new Refund("re-signed", null, 3_000), Form.FULL));
@@ -186,7 +186,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void refund_missing_from_providers_list_is_found_by_id_from_webhook() {
+    void unlisted_refund_is_found_by_the_id_in_its_webhook() {
         listHidesAll = true;
         scripted = DashboardProvider.silence();
         long job = books.accept(3_000);
@@ -231,7 +231,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void late_not_found_response_is_ignored_after_newer_lookup_starts() {
+    void result_of_an_old_lookup_is_ignored_once_a_new_lookup_has_started() {
         Refund refund = provider.make(null, 3_000);
         books.importLine(provider.event(refund, Form.FULL).refund());
         OutflowLookups.Claim lost = claim(refund).orElseThrow();
@@ -267,7 +267,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void unconfirmed_refund_alert_closes_when_provider_confirms_refund() {
+    void alert_about_an_unconfirmed_refund_closes_when_the_provider_confirms_it() {
         byHand(3_000);
         scripted = DashboardProvider.silence();
         books.aDayPasses();
@@ -282,7 +282,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void refund_is_not_marked_returned_while_timed_out_request_could_arrive() {
+    void balance_is_not_restored_while_a_request_could_still_reach_the_provider() {
         key = new ProviderContract.KeyPromise(
                 ProviderContract.Alphabet.LETTERS_AND_DIGITS,
                 32,

@@ -86,7 +86,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_is_not_sent_if_payment_id_is_corrected_while_fetching_payment() {
+    void correcting_the_payment_id_just_before_sending_causes_no_duplicate_refund() {
         provider.make(null, 3_000);
         registrations.register(payment(wrongId, euros(10_000)));
         long job = accepted("paid-in-the-dashboard", 3_000);
@@ -116,7 +116,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void correcting_payment_id_applies_dashboard_refunds_of_new_id_to_balance() {
+    void balance_is_recalculated_when_the_payment_id_is_corrected() {
         registrations.register(payment(wrongId, euros(10_000)));
         webhook(provider.make(null, 3_000));
 
@@ -157,7 +157,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_but_not_currency_can_change_after_failed_refund() {
+    void payment_id_can_be_corrected_after_a_failed_refund() {
         rejectedLater();
 
         assertRejectedWhole(
@@ -171,7 +171,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void retry_needs_review_if_provider_pays_refund_under_old_payment_id() {
+    void retry_needs_review_if_the_refund_succeeds_under_the_old_payment_id() {
         DashboardProvider.Refund rejected = rejectedLater();
         correct(10_000);
         long again = accepted("again", 3_000);
@@ -207,7 +207,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_change_after_earlier_refunds_are_imported() {
+    void payment_id_cannot_change_after_its_refund_history_is_imported() {
         isReadable = false;
         registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
 
@@ -215,7 +215,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_change_after_import_marks_refund_as_paid() {
+    void payment_id_cannot_change_after_a_refund_is_imported_as_paid() {
         DashboardProvider.Refund old = provider.make(null, 3_000);
         register();
         long job = accepted("old", 3_000);
@@ -230,7 +230,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void correcting_payment_id_applies_open_dispute_of_new_id() {
+    void payment_becomes_disputed_if_its_corrected_id_has_an_open_dispute() {
         isReadable = false;
         register();
         books.inbox.store(books.source(), new Dispute("dp", List.of(id), Dispute.Status.OPEN, euros(3_000), null));
@@ -273,7 +273,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void caller_cannot_correct_payment_id_to_another_callers_charge() {
+    void corrected_payment_id_must_not_belong_to_another_caller() {
         register();
         var stranger = new Caller("stranger");
         registrations.register(new ValidPaymentRequest(stranger, id, at(wrongId), euros(10_000)));
@@ -291,7 +291,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_be_corrected_if_refund_request_named_old_id() {
+    void payment_id_cannot_be_corrected_once_a_request_has_named_it_explicitly() {
         String wrong = key("wrong");
         registrations.register(payment(wrong, euros(10_000)));
         assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))

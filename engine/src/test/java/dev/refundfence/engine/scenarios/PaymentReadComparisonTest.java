@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PaymentReadComparisonTest extends ReadablePayment {
 
     @Test
-    void retry_is_not_sent_if_provider_lists_failed_refund_as_succeeded() {
+    void new_refund_needs_review_if_a_failed_refund_turns_out_to_have_succeeded() {
         var first = returned();
         first.status = Status.SUCCEEDED;
         long again = books.accept(3_000);
@@ -34,7 +34,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void failed_refund_stays_failed_if_possibly_stale_lookup_shows_success() {
+    void stale_lookup_does_not_turn_a_failed_refund_into_a_success() {
         var first = returned();
         visibilityDelay = Duration.ofHours(1);
         first.status = Status.SUCCEEDED;
@@ -49,7 +49,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void operator_is_alerted_if_success_webhook_for_failed_refund_is_unverifiable() {
+    void operator_is_alerted_if_a_webhook_cannot_be_verified_for_a_day() {
         var first = returned();
         unanswered = first.id;
         books.tell(provider.event("late", first, Status.SUCCEEDED, DashboardProvider.Form.FULL));
@@ -60,7 +60,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_listed_by_provider_is_confirmed_unless_webhook_reported_failure() {
+    void dashboard_refund_stays_unconfirmed_if_a_webhook_says_that_it_failed() {
         provider.make(null, 100);
         var doubted = provider.make(null, 200);
         books.tell(provider.event("failed", doubted, Status.FAILED, DashboardProvider.Form.FULL));
@@ -72,7 +72,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void webhook_about_our_earlier_refund_does_not_delay_next_refund() {
+    void webhook_about_a_finished_refund_does_not_delay_the_next_refund() {
         turn(books.accept(1_000));
         turn(books.accept(1_000));
         duringRead = () -> hint(1_000);
@@ -82,7 +82,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void refunds_and_manual_payouts_wait_until_payment_is_refetched_after_webhook() {
+    void nothing_is_paid_after_a_webhook_until_the_payment_is_fetched_again() {
         long job = failed();
         hint(0);
         duringRead = () -> hint(0);
@@ -112,7 +112,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
 
     /** As at PayPal for a capture without an order: every read is too short, so a request for a read would never end. */
     @Test
-    void refund_is_sent_if_providers_incomplete_list_shows_nothing_new() {
+    void incomplete_refund_list_from_the_provider_does_not_by_itself_block_a_refund() {
         var query = new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null);
 
         books.inbox.followUpIncompleteList(

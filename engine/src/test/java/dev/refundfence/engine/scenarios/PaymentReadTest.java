@@ -151,7 +151,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void each_warning_about_payment_needs_its_own_operator_override() {
+    void operator_must_override_each_warning_separately() {
         answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
         long job = books.accept(3_000);
 
@@ -188,7 +188,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refunded_total_in_webhook_reduces_balance_before_individual_refunds_are_known() {
+    void webhook_that_reports_only_the_total_refunded_still_reduces_the_balance() {
         provider.make(null, 2_000);
         hint(new Money(2_000, "EUR"));
         long job = books.accept(3_000);
@@ -202,7 +202,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void our_own_refunds_are_subtracted_from_refunded_total_in_webhook() {
+    void our_refund_is_not_counted_twice_when_a_webhook_reports_the_total_refunded() {
         turn(books.accept(3_000));
 
         hint(new Money(3_000, "EUR"));
@@ -214,7 +214,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refunds_wait_while_providers_refunded_total_exceeds_known_refunds() {
+    void refund_waits_while_the_provider_reports_more_refunded_than_we_can_explain() {
         hint(new Money(2_000, "EUR"));
         answer = new PaymentRead.NoResponse(new NotSent("busy"));
         books.lookUp();
@@ -232,7 +232,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void already_refunded_decline_leaves_nothing_refundable_until_provider_lists_refunds() {
+    void balance_is_corrected_after_the_provider_wrongly_says_a_payment_is_fully_refunded() {
         rejectsAsRefunded = true;
         assertThat(turn(books.accept(3_000))).isEqualTo("failed already_refunded");
         assertThat(books.entries()).containsExactly("reported 10000");

@@ -100,7 +100,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erasure_spares_other_payments_and_is_audited() {
+    void erasure_affects_only_the_requested_payment_and_is_audited() {
         ValidRefundRequest erased = paid();
         ValidRefundRequest other = paid();
 
@@ -117,7 +117,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void personal_data_past_retention_is_erased_even_without_a_payment() {
+    void expired_personal_data_is_erased_even_if_it_belongs_to_no_payment() {
         closedPaymentsWithTheName();
         new Reviews(store.transactions).dismissOrphans(List.of(observation("NULL")), "ann", NAME);
         batches.batches.cancel(batches.checked(ANN, List.of(line("cancelled", "no-such-payment"))), ANN, NAME);
@@ -172,7 +172,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void payment_with_returned_refund_is_not_erased_until_operator_handles_it() {
+    void returned_refund_prevents_erasure_until_an_operator_handles_it() {
         ValidRefundRequest refund = paid();
         long job = store.returned(store.rows.jobId(refund.key()));
 
@@ -223,7 +223,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erases_batch_rows_that_are_duplicates_or_have_mistyped_payment_id() {
+    void erases_personal_data_from_duplicate_and_mistyped_batch_rows() {
         String payment = store.payment();
         batches.batches.cancel(batches.checked(ANN, List.of(line("k-1", "mistyped"))), ANN, null);
         batches.approved(List.of(line("k-1", payment), line("k-1", payment)));
@@ -235,7 +235,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erases_malformed_batch_lines_only_for_requested_payment() {
+    void erases_a_malformed_batch_row_only_if_it_names_the_requested_payment() {
         String payment = store.payment();
         Iterator<BatchLine> lines = Stream.of(payment, payment + "0")
                 .<BatchLine>map(id ->
@@ -252,7 +252,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erases_providers_decline_message_even_if_refund_has_no_failure_code() {
+    void erases_the_decline_message_even_if_the_refund_has_no_failure_code() {
         ValidRefundRequest refund = rejected();
         // As when a restore has lost its send, and operators book the payout later.
         store.rows.execute("UPDATE refund_jobs SET failure_code = NULL");
@@ -263,7 +263,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void webhooks_matching_no_refund_are_kept_and_do_not_block_erasure() {
+    void backlog_of_unmatched_webhooks_does_not_block_erasure() {
         store.rows.execute(
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, is_proof,"
                         + " payload, received_at) WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "

@@ -47,7 +47,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_is_not_paid_if_its_request_lists_it_as_already_made() {
+    void refund_is_not_sent_if_the_request_shows_that_it_was_already_paid() {
         assertIsAnsweredAsPaid(ask("old", 3_000, payment(charge, null, whole)));
     }
 
@@ -87,7 +87,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void possible_duplicate_is_sent_once_earlier_refund_is_imported_under_different_key() {
+    void possible_duplicate_is_sent_after_an_import_proves_it_is_not_a_duplicate() {
         register();
         long job = accepted("new", 3_000);
         assertThat(work(job)).isEqualTo("manual_review");
@@ -98,7 +98,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void possible_duplicate_stays_in_review_if_imported_refund_has_no_key() {
+    void imported_refund_without_an_operation_key_cannot_rule_out_a_duplicate() {
         isReadable = false;
         register();
         long job = accepted("new", 3_000);
@@ -122,7 +122,7 @@ class RefundHistoryTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void refund_is_not_sent_if_old_system_paid_different_amount(boolean readable) {
+    void refund_paid_by_the_old_system_is_not_sent_again_even_if_the_amounts_differ(boolean readable) {
         isReadable = readable;
         old.madeBy = LONG_AGO;
         register();
@@ -150,7 +150,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void possible_duplicate_stays_in_review_if_import_matches_only_amount_and_date() {
+    void dashboard_refund_is_not_mistaken_for_an_imported_refund_of_the_same_amount() {
         isReadable = false;
         register();
         long job = accepted("paid-in-the-dashboard", 3_000);
@@ -170,7 +170,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void import_without_refund_id_cannot_hide_dashboard_refund_from_duplicate_check() {
+    void rejects_an_import_that_could_hide_a_dashboard_refund() {
         isReadable = false;
         register();
         store.cancels.cancel(store.rows.key(accepted("cancelled", 3_000)));
@@ -185,7 +185,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void waiting_refund_is_not_sent_once_imported_as_already_paid() {
+    void waiting_refund_goes_to_review_when_an_import_shows_it_was_already_paid() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, old.id, null));
         long job = accepted("old", 3_000);
@@ -197,7 +197,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void importing_refund_while_it_is_being_sent_deducts_both_amounts() {
+    void imported_refund_is_counted_separately_from_a_refund_that_we_are_sending() {
         isReadable = false;
         register();
         long job = accepted("old", 3_000);
@@ -212,7 +212,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void our_refund_is_sent_if_imported_refund_with_same_key_fails() {
+    void we_send_a_refund_that_the_old_system_failed_to_pay() {
         isReadable = false;
         register();
         long job = accepted("old", 3_000);
@@ -236,7 +236,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void old_refund_without_id_is_not_mistaken_for_ours_with_same_key() {
+    void detects_a_double_refund_even_if_the_imported_refund_has_no_id() {
         isReadable = false;
         register();
         work(accepted("old", 3_000));
@@ -248,7 +248,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void imported_refund_reduces_balance_although_ours_with_same_key_was_returned() {
+    void imported_refund_reduces_the_balance_even_if_our_duplicate_of_it_failed() {
         isReadable = false;
         register();
         work(accepted("old", 3_000));
@@ -262,7 +262,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void importing_returned_refund_again_does_not_reduce_balance() {
+    void importing_a_failed_refund_again_does_not_reduce_the_balance() {
         isReadable = false;
         register(whole);
         old.status = ReportedRefund.Status.FAILED;
@@ -285,7 +285,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_imported_refund_whose_amount_differs_from_providers_record() {
+    void rejects_imported_refund_if_the_provider_shows_a_different_amount() {
         assertIsInvalid("[0].amount_minor", new EarlierRefund(2_500, null, old.id, null));
     }
 
@@ -364,7 +364,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_without_id_imported_concurrently_reduces_balance_once() {
+    void concurrent_imports_of_the_same_refund_reduce_the_balance_only_once() {
         isReadable = false;
 
         List<RegistrationResult> answers =
@@ -391,7 +391,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void unverifiable_imported_refund_needs_provider_id_or_date_long_ago() {
+    void rejects_importing_a_recent_refund_without_proof_that_it_was_paid() {
         isReadable = false;
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, null, null, key("new")));
         assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, Instant.now(), null, key("new")));
@@ -403,7 +403,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void unsent_refund_wrongly_listed_in_import_is_still_paid() {
+    void refund_is_still_sent_if_an_import_wrongly_claims_it_was_paid() {
         isReadable = false;
         register();
         long job = accepted("new", 2_000);
@@ -456,7 +456,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_imported_again_as_manual_payout_reduces_balance_once() {
+    void reimporting_a_refund_as_a_manual_payout_does_not_count_it_twice() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
         register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
@@ -470,14 +470,14 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_request_claiming_refund_was_already_made_without_provider_refund_id() {
+    void rejects_a_request_that_claims_without_proof_that_the_refund_was_already_paid() {
         var carried = payment(id, euros(10_000), new EarlierRefund(3_000, null, null, key("new")));
 
         assertThat(ask("new", 3_000, carried)).isInstanceOf(IntakeResult.Rejected.class);
     }
 
     @Test
-    void imported_refund_and_manual_payout_with_same_key_both_reduce_balance() {
+    void import_detects_a_refund_that_was_paid_both_manually_and_through_the_provider() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, old.id, key("old")));
 
@@ -488,7 +488,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_reimporting_refund_without_operation_key_as_manual_payout() {
+    void refund_imported_without_a_key_cannot_be_reimported_as_a_manual_payout() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, null, null));
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RefundRemainingBalanceTest extends PaymentWithAPast {
 
     @Test
-    void full_refund_includes_amount_captured_later_and_is_paid_once() {
+    void full_refund_uses_the_latest_captured_amount_from_the_provider() {
         registrations.register(payment(id, euros(4_000)));
         isDown = true;
         assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", PROVIDER_UNAVAILABLE);
@@ -70,7 +70,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void remaining_balance_is_refunded_without_review_after_equal_dashboard_refund() {
+    void refunding_the_rest_after_a_partial_dashboard_refund_needs_no_review() {
         register();
         ask("too-much", 10_001);
         provider.make(null, 5_000);
@@ -81,7 +81,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void remaining_balance_is_refunded_without_review_after_operators_partial_refund() {
+    void refunding_the_rest_after_a_partial_refund_by_an_operator_needs_no_review() {
         register();
         work(books.askAsOperator(5_000));
 
@@ -90,7 +90,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void full_refund_needs_review_if_dashboard_refund_follows_its_request() {
+    void full_refund_needs_review_if_a_dashboard_refund_appears_before_it_is_sent() {
         captured = 4_000;
         registrations.register(payment(id, euros(4_000)));
         long all = job(askForAll("all", null));
@@ -103,7 +103,7 @@ class RefundRemainingBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void second_full_refund_stays_rejected_even_after_first_is_returned() {
+    void rejected_full_refund_stays_rejected_even_if_the_balance_is_restored() {
         register();
         long first = job(askForAll("first", 10_000L));
         assertThat(askForAll("second", 10_000L)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RefundWithoutPaymentIdTest extends ReadablePayment {
 
     @Test
-    void refund_is_not_sent_if_unidentified_webhook_arrives_while_fetching_payment() {
+    void last_minute_webhook_without_a_payment_id_still_prevents_a_duplicate_refund() {
         long job = books.accept(3_000);
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
@@ -33,7 +33,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_not_sent_if_settlement_file_just_showed_equal_refund() {
+    void last_minute_settlement_file_still_prevents_a_duplicate_refund() {
         long job = books.accept(3_000);
         duringRead = () -> books.importLine(
                 new ReportedRefund(provider.make(null, 3_000).id, List.of(), THIRTY, ReportedRefund.Status.SUCCEEDED));
@@ -44,7 +44,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_is_rejected_if_unidentified_webhook_arrives_while_fetching_payment() {
+    void last_minute_webhook_without_a_payment_id_blocks_a_manual_payout() {
         long job = failed();
         duringRead = () -> books.tell(provider.event(provider.make(null, 3_000), Form.THIN));
 
@@ -60,7 +60,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void retried_refund_waits_if_settlement_file_shows_refund_of_unknown_payment() {
+    void retry_waits_if_a_settlement_file_shows_a_refund_without_a_payment_id() {
         failed();
         rejection = null;
         long retry = books.accept(3_000);
@@ -75,7 +75,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void refund_waits_after_unidentified_webhook_until_providers_list_is_current() {
+    void webhook_without_a_payment_id_delays_refunds_while_provider_data_may_be_stale() {
         visibilityDelay = Duration.ofHours(1);
         books.tell(ProviderEvent.changed("thin-" + provider.name, "re-foreign-" + provider.name));
         long job = books.accept(3_000);

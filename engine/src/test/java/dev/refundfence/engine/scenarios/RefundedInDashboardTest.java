@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class RefundedInDashboardTest extends ReadablePayment {
 
     @Test
-    void declined_refund_succeeds_if_dashboard_refund_has_its_idempotency_key() {
+    void declined_refund_is_marked_succeeded_if_the_provider_turns_out_to_have_paid_it() {
         rejection = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -61,7 +61,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void operator_cannot_record_different_amount_while_timed_out_request_could_arrive() {
+    void operator_cannot_mark_a_refund_as_paid_while_its_request_may_still_be_in_flight() {
         rejection = new ProviderOutcome.Unknown("timed out");
         long job = books.accept(3_000);
         turn(job);
@@ -79,7 +79,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void detects_dashboard_refund_that_replaced_our_failed_refund_of_same_amount() {
+    void detects_a_dashboard_refund_made_after_our_refund_failed() {
         pends = true;
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
@@ -92,7 +92,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void detects_second_dashboard_refund_when_webhook_says_first_one_failed() {
+    void detects_a_new_dashboard_refund_that_replaces_a_failed_one() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
         provider.make(null, 3_000);
@@ -114,7 +114,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void manual_payout_of_unapproved_refund_is_rejected_after_equal_refund() {
+    void manual_payout_is_rejected_if_it_may_duplicate_a_paid_refund() {
         turn(books.accept(3_000));
         var asked = (IntakeResult.Accepted)
                 store.refundIntake.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
@@ -140,7 +140,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void marking_refund_succeeded_based_on_settlement_file_needs_approval() {
+    void marking_a_refund_as_paid_needs_approval_even_if_a_settlement_file_lists_it() {
         rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         turn(job);
@@ -161,7 +161,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void refund_id_entered_on_wrong_payment_is_reassigned_when_webhook_arrives() {
+    void webhook_corrects_a_refund_id_that_an_operator_entered_on_the_wrong_payment() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);
@@ -188,7 +188,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void refund_becomes_returned_if_dashboard_refund_that_paid_it_fails() {
+    void refund_paid_through_the_dashboard_is_marked_returned_if_it_then_fails() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SeenBalanceTest extends PaymentWithAPast {
 
     @Test
-    void repeated_request_with_new_key_is_rejected_because_expected_balance_changed() {
+    void rejects_a_request_that_is_based_on_an_outdated_balance() {
         register();
         work(job(askHavingSeen("first", 3_000, 10_000)));
 
@@ -28,7 +28,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void request_rejected_for_outdated_balance_stays_rejected_even_if_balance_matches_again() {
+    void rejected_request_stays_rejected_even_if_the_balance_is_restored() {
         register();
         long first = job(askHavingSeen("first", 3_000, 10_000));
         isDown = true;
@@ -42,7 +42,7 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void request_is_accepted_if_expected_balance_matches_providers_but_not_ours() {
+    void balance_that_the_caller_expects_is_compared_with_fresh_data_from_the_provider() {
         registrations.register(payment(id, euros(4_000)));
         provider.make(null, 500);
 

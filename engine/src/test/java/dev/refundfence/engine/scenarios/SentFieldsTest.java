@@ -115,7 +115,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"true, , reversal_declined", ", true, failed", "false, false, succeeded"})
-    void refund_is_declined_if_it_reverses_nonexistent_transfer_or_fee(Boolean transfer, Boolean fee, String outcome) {
+    void refund_cannot_reverse_a_stripe_transfer_or_fee_that_does_not_exist(Boolean transfer, Boolean fee, String outcome) {
         String ordinary = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.capture(ordinary, 10_000, "EUR");
         plain.register(ordinary);
@@ -144,7 +144,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void callers_metadata_cannot_overwrite_metadata_that_we_send_to_stripe() {
+    void caller_cannot_overwrite_the_metadata_that_we_send_to_stripe() {
         RealAdapter account = atStripe(Map.of("send-metadata", "true", "order-number-from", "payment-id"));
         String trick = "x&metadata[provider_key]=forged&amount=1\n退";
         Map<String, String> metadata = labels(43);
@@ -245,7 +245,7 @@ class SentFieldsTest {
     // What a key and an approval cover
 
     @Test
-    void repeated_request_with_different_fields_conflicts_even_after_data_erasure() {
+    void conflicting_request_is_still_detected_after_personal_data_is_erased() {
         long job = sending.accept(request(GUEST, REVERSAL));
         sending.turn(job);
         assertThat(stripe.events().getLast()).as("Stripe's echo").contains("Miller");
@@ -267,7 +267,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void repeated_request_may_change_metadata_that_provider_never_received() {
+    void repeated_request_may_change_metadata_if_metadata_is_not_sent_to_the_provider() {
         plain.accept(request(GUEST, Map.of()));
 
         assertThat(sending.intake.accept(request(labels(47), Map.of())))
@@ -318,7 +318,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void operators_can_resend_without_transfer_reversal_after_stripe_declines_it(boolean isReversedAlready) {
+    void operators_can_resend_a_declined_refund_without_reversing_the_transfer_to_the_seller(boolean isReversedAlready) {
         if (isReversedAlready) {
             stripe.reverseTransfer(payment);
         } else {
@@ -341,7 +341,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void resend_without_transfer_reversal_is_rejected_while_outcome_is_unknown() {
+    void cannot_resend_with_changed_fields_while_the_outcome_is_unknown() {
         stripe.rejectNext(payment, SELLER_IS_EMPTY);
         long job = plain.accept(request(Map.of(), REVERSAL));
         plain.turn(job);
@@ -364,7 +364,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void operator_can_resend_without_transfer_reversal_only_if_refund_requested_one() {
+    void skipping_the_transfer_reversal_is_not_offered_if_no_reversal_was_requested() {
         stripe.rejectNext(payment, "\"code\":\"a_new_code\"");
         long job = sending.accept(request(Map.of("note", "&reverse_transfer=true"), flags(false, null)));
         sending.turn(job);

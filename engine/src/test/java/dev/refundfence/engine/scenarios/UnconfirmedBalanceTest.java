@@ -28,7 +28,7 @@ class UnconfirmedBalanceTest {
             StoreFixture.request(books.balance().payment().paymentId(), 10_000);
 
     @Test
-    void rejected_full_refund_is_accepted_on_retry_once_dashboard_refund_fails() {
+    void refund_blocked_by_a_dashboard_refund_can_be_retried_after_that_one_fails() {
         books.tell(provider.event(reported, Form.FULL));
         assertThat(rejection()).isEqualTo(RejectionCode.BALANCE_RESERVED);
 
@@ -39,7 +39,7 @@ class UnconfirmedBalanceTest {
     }
 
     @Test
-    void full_refund_is_rejected_permanently_once_dashboard_refund_is_confirmed() {
+    void confirmed_dashboard_refund_makes_a_full_refund_exceed_the_balance() {
         books.tell(provider.event(reported, Form.FULL));
         books.lookUp();
 

@@ -19,7 +19,7 @@ class UnconfirmedSendTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"FAILED", "SUCCEEDED"})
-    void retry_is_not_sent_if_timed_out_request_arrives_late(Status firstSeenAs) {
+    void retry_is_not_sent_if_the_timed_out_request_reaches_the_provider_after_all(Status firstSeenAs) {
         long first = endedByAnotherRefund(firstSeenAs);
         long retry = books.accept(3_000);
         assertThat(turn(retry)).isEqualTo("ready");
@@ -60,7 +60,7 @@ class UnconfirmedSendTest extends ReadablePayment {
     }
 
     @Test
-    void new_refund_is_sent_immediately_if_earlier_one_was_clearly_declined() {
+    void declined_refund_does_not_delay_the_next_refund() {
         rejection = new ProviderOutcome.Declined("card_gone");
         assertThat(turn(books.accept(3_000))).isEqualTo("failed");
         rejection = null;

@@ -32,7 +32,7 @@ class UnsentRefundTest {
     }
 
     @Test
-    void refund_is_not_sent_if_inconclusive_lookup_returns_a_refund_id() {
+    void refund_is_not_sent_if_a_lookup_finds_a_possible_match() {
         Fence stalled = STORE.newClaim();
 
         assertThat(nextAfterAnUnansweredLookup(stalled, "re-unclear-" + stalled.jobId()))

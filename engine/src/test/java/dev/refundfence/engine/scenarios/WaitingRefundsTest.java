@@ -38,7 +38,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, POSSIBLE_DUPLICATE"})
-    void refund_in_review_is_sent_once_conflicting_dashboard_refund_is_returned(long minor, ReviewReason reason) {
+    void refund_in_review_is_sent_after_the_conflicting_dashboard_refund_fails(long minor, ReviewReason reason) {
         long job = inReviewBesideDashboardRefund(minor);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(reason);
 
@@ -74,7 +74,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_sent_if_duplicate_dashboard_refund_fails_just_before_review_starts() {
+    void refund_is_sent_if_the_conflicting_dashboard_refund_fails_just_before_review() {
         long job = books.accept(3_000);
         refundInDashboard();
 
@@ -84,7 +84,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_stays_in_review_while_operators_proposal_awaits_approval() {
+    void refund_stays_in_review_while_a_proposed_decision_awaits_approval() {
         long job = inReviewBesideDashboardRefund(3_000);
         long proposal = propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
@@ -96,7 +96,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void small_earlier_refund_does_not_keep_possible_duplicate_in_review() {
+    void much_smaller_refund_on_the_payment_does_not_keep_a_refund_in_review() {
         turn(books.askAsOperator(500));
         long job = inReviewBesideDashboardRefund(3_000);
 
@@ -106,7 +106,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_retried_if_capture_webhook_arrives_while_fetching_payment() {
+    void capture_webhook_is_not_missed_while_a_worker_is_fetching_the_payment() {
         long job = books.accept(3_000);
         duringRead = () -> books.inbox.wakeRefundsAwaitingCapture(books.source(), List.of(provider.name));
 
@@ -116,7 +116,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_waits_after_capture_fails_until_payment_is_captured_again() {
+    void refund_blocked_by_a_failed_capture_is_sent_after_the_payment_is_captured() {
         long job = waitingAfterFailedCapture();
 
         books.inbox.reverseUncollected(books.source(), new WebhookMessage.Collected(provider.name, CAPTURE_FAILED));
@@ -125,7 +125,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_sent_after_recapture_even_if_operators_confirmed_failed_capture() {
+    void successful_capture_unblocks_a_refund_even_after_operators_confirmed_a_failed_capture() {
         long job = waitingAfterFailedCapture();
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
 
@@ -158,7 +158,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void unverified_chargeback_makes_whole_payment_unrefundable_during_open_dispute() {
+    void nothing_is_refundable_while_a_reported_chargeback_is_unverified() {
         books.show(dispute(Dispute.Status.OPEN));
 
         books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), null, PaymentHint.ANY_DISPUTE));
@@ -181,7 +181,7 @@ class WaitingRefundsTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"PAYMENT_DISPUTED", "NOT_CAPTURED", "INSUFFICIENT_BALANCE"})
-    void refund_waiting_after_decline_can_be_cancelled(ReviewReason cause) {
+    void declined_refund_can_be_cancelled_while_it_waits_for_a_retry(ReviewReason cause) {
         rejection = new ProviderOutcome.Declined("not_now", cause, false);
         long job = books.accept(3_000);
         turn(job);
@@ -278,7 +278,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void cancelling_refund_in_review_drops_its_proposal_and_unblocks_other_refund() {
+    void cancelling_a_refund_in_review_unblocks_another_refund_of_the_payment() {
         refundInDashboard();
         long kept = books.accept(2_000);
         long job = books.accept(5_000);

@@ -15,7 +15,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     private final long job = books.accept(3_000);
 
     @Test
-    void webhooks_that_match_providers_response_cause_no_extra_call() {
+    void webhooks_that_agree_with_the_response_cause_no_extra_provider_call() {
         duringSend = () -> {
             DashboardProvider.Refund sent = provider.refunds.getFirst();
             books.tell(provider.event(sent, DashboardProvider.Form.FULL));
@@ -81,7 +81,7 @@ class WebhookBeforeResponseTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_fetched_if_dashboard_refund_webhook_arrives_before_our_response() {
+    void webhook_about_a_dashboard_refund_is_not_missed_while_we_send_our_refund() {
         books.turn(job, () -> {
             books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
             hint(3_000);

@@ -30,7 +30,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void provider_is_queried_if_two_rows_assign_refund_to_different_payments(boolean trueLineFirst) {
+    void provider_is_queried_if_settlement_rows_list_one_refund_under_two_payments(boolean trueLineFirst) {
         String wrong = "wrong-" + provider.name;
         books.importLine(line(trueLineFirst ? late : wrong, Status.SUCCEEDED));
         books.importLine(line(trueLineFirst ? wrong : late, Status.SUCCEEDED));
@@ -43,7 +43,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void newly_registered_payment_is_fetched_if_its_refund_is_recorded_on_another() {
+    void new_payment_is_checked_with_the_provider_if_settlement_rows_disagree_about_it() {
         books.importLine(line(provider.name, Status.SUCCEEDED));
         books.importLine(line(late, Status.SUCCEEDED));
 
@@ -63,7 +63,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_stays_on_its_payment_if_later_row_has_only_charge_id() {
+    void settlement_row_without_a_payment_id_does_not_detach_a_refund_from_its_payment() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(new ReportedRefund(id, List.of("charge-" + late), THIRTY, Status.SUCCEEDED));
 
@@ -73,7 +73,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_fetched_if_operators_assigned_its_refund_to_another_payment() {
+    void provider_is_queried_if_a_settlement_row_contradicts_an_operator() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);
@@ -98,7 +98,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_fetched_if_row_pairs_its_charge_with_unknown_payment_id() {
+    void provider_is_queried_if_a_settlement_row_links_a_charge_to_an_unknown_payment() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(
                 new ReportedRefund(id, List.of("wrong-" + provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
@@ -109,7 +109,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_fetched_if_row_pairs_its_charge_with_another_registered_payment() {
+    void provider_is_queried_if_a_settlement_row_links_a_charge_to_the_wrong_payment() {
         register(late);
         books.importLine(new ReportedRefund(id, List.of(provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
 
@@ -119,7 +119,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_listed_under_two_payments_is_not_deducted_from_second_before_verification() {
+    void refund_listed_under_two_payments_is_not_deducted_from_both() {
         books.importLine(line(provider.name, Status.SUCCEEDED));
         books.importLine(line(late, Status.SUCCEEDED));
         register(late);

@@ -23,7 +23,7 @@ class AbsentRefundsTest {
 
     @ParameterizedTest
     @CsvSource({"re_, NULL, 1", ParsedRefund.LOCAL_ID_PREFIX + ", NULL, 0", "re_, \"acct_club\", 0"})
-    void refunds_of_connected_accounts_or_without_provider_id_are_never_reported_missing(
+    void refund_is_reported_missing_only_if_it_could_appear_in_the_settlement_file(
             String prefix, String seller, int missing) {
         Fence fence = store.newStartedSend();
         store.rows.execute("UPDATE payments SET seller = " + seller);

@@ -27,7 +27,7 @@ class ReturnedRefundTest {
     private final long job = PaidAnotherWayTest.paid(store, RefundState.RETURNED);
 
     @Test
-    void settlement_file_with_refund_and_its_return_has_no_discrepancy() {
+    void refund_that_was_paid_and_then_returned_is_not_a_discrepancy() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED), line(2, Status.RETURNED));
 
         assertThat(statement.open()).isZero();
@@ -39,7 +39,7 @@ class ReturnedRefundTest {
     }
 
     @Test
-    void returned_refund_still_matches_settlement_file_that_predates_its_return() {
+    void returned_refund_matches_a_settlement_file_written_before_the_money_came_back() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED));
 
         assertThat(statement.differences())

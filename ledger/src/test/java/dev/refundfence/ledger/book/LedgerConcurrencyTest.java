@@ -49,7 +49,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void concurrent_duplicate_waits_and_replays_first_result() throws Exception {
+    void concurrent_duplicate_request_gets_the_result_of_the_original() throws Exception {
         sessions.holdWallet(shop);
         CompletableFuture<BookingResult> first = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
@@ -184,7 +184,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void duplicate_request_returns_in_progress_while_first_holds_lock() throws Exception {
+    void duplicate_request_is_told_that_the_original_is_still_in_progress() throws Exception {
         sessions.holdKey(shop.caller(), "pay-1");
         assertThat(ledger.book().bookOnce(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
         sessions.rollBack();
@@ -192,7 +192,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void only_one_of_concurrent_settlement_and_refund_succeeds() throws Exception {
+    void debit_cannot_be_both_settled_and_refunded_in_a_race() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
         CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 500));
@@ -207,7 +207,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void duplicate_request_waits_while_pending_refund_completes_and_returns_final_status() throws Exception {
+    void duplicate_request_gets_the_final_status_of_a_refund_that_is_just_finishing() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);

@@ -34,7 +34,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void repeating_rejected_debit_is_still_rejected_after_balance_increases() {
+    void rejected_debit_stays_rejected_after_the_balance_increases() {
         Shop shop = shop(500);
         shop.book(shop.debit("pay-1", 500));
         EntryResult rejected = shop.book(shop.debit("pay-2", 100));
@@ -170,7 +170,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void refund_rejected_for_wrong_wallet_or_currency_can_reuse_its_key() {
+    void invalid_refund_does_not_use_up_its_idempotency_key() {
         Shop shop = shop(1000);
         shop.open("other", "TWD", 0);
         shop.book(shop.debit("pay-1", 300));

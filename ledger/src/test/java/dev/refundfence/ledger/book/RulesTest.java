@@ -54,7 +54,7 @@ class RulesTest {
     }
 
     @Test
-    void refund_that_names_itself_as_its_debit_is_invalid() {
+    void refund_cannot_refer_to_itself() {
         assertThat(reason(new EntryRequest.Refund(KEY, KEY.txId(), new Movement("w", 1, "TWD"))))
                 .contains(Reason.REF_TX_INVALID);
     }
@@ -68,7 +68,7 @@ class RulesTest {
     }
 
     @Test
-    void different_requests_hash_differently_even_if_their_concatenated_fields_match() {
+    void moving_characters_between_fields_changes_the_request_hash() {
         assertThat(debit(new Movement("w1", 12, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w", 112, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w11", 2, "TWD")).hash());

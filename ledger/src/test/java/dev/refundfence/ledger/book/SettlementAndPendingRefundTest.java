@@ -181,7 +181,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void rejected_or_zero_amount_refund_finishes_immediately_instead_of_pending() {
+    void refund_that_moves_no_money_is_never_pending() {
         Shop shop = shop();
         assertThat(shop.bookPending("refund-1", "pay-1", 501).status()).isEqualTo(Status.EXCEEDS_REFUNDABLE);
         EntryResult tombstone = shop.bookPending("refund-2", "pay-2", 100);
@@ -262,7 +262,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void refund_cannot_change_debit_that_was_settled_in_the_meantime() {
+    void stale_write_cannot_refund_a_settled_debit() {
         Shop shop = shop();
         StoredEntry debit = stored(shop, "pay-1");
         shop.book(shop.settlement("settle-1", "pay-1"));

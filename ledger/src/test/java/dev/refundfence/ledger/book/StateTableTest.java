@@ -52,7 +52,7 @@ class StateTableTest {
     }
 
     @Test
-    void rejects_duplicate_transition() {
+    void state_table_cannot_list_a_transition_twice() {
         AllowedChange<DebitState> row = new AllowedChange<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED);
         assertThatThrownBy(() -> new StateTable<>("a debit", List.of(row, row)))
                 .isInstanceOf(IllegalStateException.class)
@@ -67,7 +67,7 @@ class StateTableTest {
     }
 
     @Test
-    void every_status_and_cause_appears_in_some_transition() {
+    void state_table_covers_every_status_and_every_cause_of_change() {
         assertThat(StateTable.ENTRIES.allowedChanges())
                 .extracting(AllowedChange::to)
                 .containsAll(EnumSet.allOf(Status.class));

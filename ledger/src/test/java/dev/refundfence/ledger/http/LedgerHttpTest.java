@@ -38,7 +38,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void repeated_request_returns_replayed_response() {
+    void repeated_request_gets_the_original_response_marked_as_replayed() {
         String first = caller.debit("pay-1", 300).raw().body();
         Response again = caller.debit("pay-1", 300);
         assertThat(again.status()).isEqualTo(200);
@@ -46,7 +46,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void insufficient_funds_returns_200_and_same_result_on_retry() {
+    void repeating_a_debit_with_insufficient_funds_returns_the_same_result() {
         assertThat(caller.debit("pay-1", 5000).text("status")).isEqualTo("INSUFFICIENT_FUNDS");
         Response again = caller.debit("pay-1", 5000);
         assertThat(again.status()).isEqualTo(200);
@@ -87,7 +87,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void looks_up_key_with_all_allowed_characters() {
+    void lookup_works_for_a_key_with_special_characters() {
         String key = "A.z_0:9@-..";
         caller.debit(key, 300);
         assertThat(caller.get("/ledger/v1/transactions/" + key).text("tx_id")).isEqualTo(key);
@@ -107,7 +107,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void opening_wallet_returns_201_then_200() {
+    void creating_a_wallet_is_idempotent() {
         LedgerClient other = LedgerClient.fresh(ledger);
         String body = "{\"account_id\":\"w\",\"currency\":\"JPY\",\"balance_minor\":5}";
         assertThat(other.post("/ledger/v1/wallets", null, body).status()).isEqualTo(201);

@@ -83,7 +83,7 @@ class RejectedCallsTest {
         "w, 300, USD, currency_mismatch",
         "v, 300, TWD, account_unknown"
     })
-    void invalid_amount_currency_or_wallet_returns_422(String account, long amount, String currency, String code) {
+    void debit_with_an_invalid_field_returns_422(String account, long amount, String currency, String code) {
         Response response = caller.post(
                 DEBITS,
                 "pay-1",
@@ -143,7 +143,7 @@ class RejectedCallsTest {
     }
 
     @Test
-    void validation_order_is_media_type_then_signature_then_key_then_body() {
+    void headers_are_validated_before_the_body() {
         HttpRequest.Builder nobody = unsigned().POST(BodyPublishers.ofString("{"));
         Response response = LedgerClient.send(nobody);
         assertThat(response.status()).isEqualTo(415);

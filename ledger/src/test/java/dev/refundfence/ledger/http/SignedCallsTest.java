@@ -44,7 +44,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void rejects_tampered_body_key_or_digest() {
+    void rejects_a_request_that_was_changed_after_signing() {
         rejected(debit().POST(BodyPublishers.ofString(BODY.replace("300", "301"))), "signature_invalid");
         rejected(debit().setHeader("Idempotency-Key", "pay-2"), "signature_invalid");
         rejected(debit().setHeader("Content-Digest", "sha-256=:AAAA:"), "signature_invalid");
@@ -87,7 +87,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void replaying_signed_request_is_rejected_even_if_its_body_was_invalid() {
+    void invalid_request_still_uses_up_its_signature() {
         HttpRequest.Builder wrong = caller.signed("POST", DEBITS, "pay-1", "{");
         assertThat(LedgerClient.send(wrong).code()).isEqualTo("body_invalid");
         rejected(wrong, "replayed_request");

@@ -41,14 +41,14 @@ class ManyCallersTest {
     }
 
     @Test
-    void batch_run_twice_pays_once() {
+    void running_a_batch_twice_pays_only_once() {
         payTwice(150);
     }
 
     @Test
     @Tag("long")
     @Tag("ledger")
-    void large_batch_run_twice_pays_once() {
+    void running_a_large_batch_twice_pays_only_once() {
         payTwice(MANY_KEYS);
     }
 

@@ -55,7 +55,7 @@ class OneKeyTest {
     }
 
     @Test
-    void fifty_requests_with_one_key_execute_once() throws Exception {
+    void fifty_concurrent_requests_with_the_same_key_execute_only_once() throws Exception {
         Request request = Request.debit("pay-1", "w", 300);
         sessions.hold("SELECT * FROM wallets WHERE caller = '" + caller.caller() + "' FOR UPDATE");
         CompletableFuture<Responses> running = inBackground(Collections.nCopies(CALLERS, request));
@@ -87,7 +87,7 @@ class OneKeyTest {
 
     @ParameterizedTest
     @CsvSource({"25, 500, NOTHING_TO_REFUND", "30, 480, EXCEEDS_REFUNDABLE"})
-    void fifty_refunds_never_exceed_their_debit(int amount, int refunded, String rejection) throws Exception {
+    void fifty_concurrent_refunds_never_exceed_the_debit(int amount, int refunded, String rejection) throws Exception {
         caller.debit("pay-1", 500);
         List<Request> refunds = IntStream.range(0, CALLERS)
                 .mapToObj(i -> Request.refund("refund-" + i, "pay-1", "w", amount))

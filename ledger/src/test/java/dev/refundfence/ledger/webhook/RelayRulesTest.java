@@ -102,7 +102,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void refund_arriving_before_its_debit_sends_webhook_with_zero_amount() {
+    void webhook_reports_zero_refunded_if_a_refund_arrives_before_its_debit() {
         caller.refund("refund-1", "pay-2", 300);
         caller.debit("pay-2", 300);
         round();
@@ -226,7 +226,7 @@ class RelayRulesTest {
     }
 
     @Test
-    void late_delivery_failure_is_ignored_after_another_sender_takes_over() throws SQLException {
+    void stale_webhook_sender_cannot_mark_a_delivery_as_failed() throws SQLException {
         refunds(1);
         DueEvent late = take().getFirst();
         rows.makeDue();

@@ -34,7 +34,7 @@ class RefundValuesTest {
     }
 
     @Test
-    void request_hash_covers_payment_amount_and_currency() {
+    void request_hash_changes_with_the_payment_id_or_the_amount_or_the_currency() {
         assertThat(hash("pay-1001", 1500, "TWD"))
                 .isNotEqualTo(hash("pay-1002", 1500, "TWD"))
                 .isNotEqualTo(hash("pay-1001", 1501, "TWD"))

@@ -86,7 +86,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void resends_stop_a_safety_margin_before_idempotency_key_expires() {
+    void resending_stops_well_before_the_idempotency_key_expires() {
         Duration margin = Duration.ofSeconds(2 + 6 + 3600);
 
         assertThat(resending(Resend.REPLAYS_ACCEPTED).resendMargin()).isEqualTo(margin);
@@ -109,7 +109,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void picks_first_lookup_method_that_works_with_or_without_refund_id() {
+    void picks_the_first_usable_lookup_method() {
         LookupPromise promise = LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
 
         assertThat(promise.bestWay(true)).contains(LookupWay.PROVIDER_ID);

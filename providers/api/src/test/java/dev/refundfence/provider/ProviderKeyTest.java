@@ -70,7 +70,7 @@ class ProviderKeyTest {
     }
 
     @Test
-    void idempotency_keys_differ_even_if_caller_and_operation_key_concatenate_equally() {
+    void moving_characters_from_caller_name_to_operation_key_changes_the_idempotency_key() {
         assertThat(key("ab", "c", 52)).isNotEqualTo(key("a", "bc", 52));
     }
 

@@ -39,7 +39,7 @@ class RefundListSearchTest {
     }
 
     @Test
-    void listed_refund_matching_only_our_amount_makes_lookup_ambiguous() {
+    void lookup_is_ambiguous_if_only_the_amount_matches() {
         assertThat(whole(null, nameless("re_2", 1500))).isEqualTo(new Ambiguous(List.of("re_2")));
         assertThat(whole(null, nameless("re_2", 1500), nameless("re_3", 1500)))
                 .isEqualTo(new Ambiguous(List.of("re_2", "re_3")));

@@ -85,7 +85,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
-    void refunded_total_is_unknown_if_refund_fails_while_fetching_payment(String name) throws Exception {
+    void refunded_total_is_unknown_if_a_refund_fails_while_we_fetch_the_payment(String name) throws Exception {
         start(name);
         fake.refundInDashboard(payment, PART.minor());
         fake.setStatusOfAllRefunds(payment, "pending");
@@ -123,7 +123,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
-    void failure_webhook_for_refund_made_by_another_system_yields_its_id(String name) throws IOException {
+    void reads_the_refund_id_from_a_webhook_about_a_failed_external_refund(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
         fake.failAllRefunds(payment);
@@ -138,7 +138,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void stripe_charge_resolves_to_its_payment_intent() throws Exception {
+    void stripe_payment_can_be_found_by_its_charge_id() throws Exception {
         start("stripe");
         String charge = FakeStripe.chargeOf(payment);
 
@@ -160,7 +160,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void payment_lookup_rejects_id_of_failed_stripe_charge_or_of_refund() throws IOException {
+    void stripe_payment_cannot_be_looked_up_by_a_refund_id_or_a_failed_charge() throws IOException {
         start("stripe");
         String attempt = ((FakeStripe) fake).addFailedCharge(payment);
 

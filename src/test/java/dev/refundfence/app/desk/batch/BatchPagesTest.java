@@ -158,7 +158,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void cancelling_asks_again_if_batch_started_after_page_loaded() {
+    void cancelling_needs_a_new_confirmation_if_the_batch_has_just_started() {
         check();
         DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
         assertThat(bob.open(page).send("/desk/batch/approve").text()).contains("0 of 1 refunded", "Expected to finish");
@@ -203,7 +203,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void batch_with_unpaid_rows_stays_in_inbox_until_marked_handled() {
+    void batch_with_unpaid_rows_is_flagged_until_an_operator_handles_it() {
         String alert = payment + ".csv has lines that were not refunded";
         check();
         bob.open(page).send("/desk/batch/approve");
@@ -242,7 +242,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void preview_has_unchecked_confirmation_box_for_each_type_of_warning() {
+    void preview_asks_the_approver_to_confirm_each_type_of_warning() {
         long tickets = uploadWithWarnings();
         DeskClient.Page preview = bob.open("/desk/batch?id=" + tickets);
 
@@ -309,7 +309,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void batch_rows_show_order_and_customer_instead_of_operation_key() {
+    void each_batch_row_shows_its_order_and_customer() {
         long tickets = uploadExport(List.of(ticket(1001, 1_000, false)));
 
         DeskClient.Page list = ann.open("/desk/batch/lines?id=" + tickets);

@@ -139,7 +139,7 @@ class DeskBatchIT {
     }
 
     @Test
-    void uploaded_stripe_payment_export_can_be_refunded_without_javascript() throws IOException {
+    void payments_exported_from_stripe_can_be_refunded_as_a_batch() throws IOException {
         List<String> orders = keys("gala-", 12);
         List<String> rows = new ArrayList<>();
         for (String order : orders) {
@@ -205,7 +205,7 @@ class DeskBatchIT {
     }
 
     @Test
-    void batch_pause_resume_and_cancel_work_in_chinese() throws IOException {
+    void operator_can_manage_a_batch_in_chinese() throws IOException {
         List<String> tickets = keys("concert-", 5);
         tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 300_000, "twd"));
         String file = "operation_key,provider,provider_payment_id,captured,amount,reason,currency\r\n"

@@ -88,7 +88,7 @@ class LinePagesTest {
     }
 
     @Test
-    void refund_page_mentions_upcoming_batch_refund_of_same_payment() {
+    void refund_page_warns_if_a_batch_will_also_refund_the_payment() {
         long refund = store.accepted(payment);
         assertThat(ann.open(desk.page("refund", refund)).text()).doesNotContain("Another refund of");
         store.cancels.cancel(desk.key(refund));
@@ -100,7 +100,7 @@ class LinePagesTest {
     }
 
     @Test
-    void refund_lists_show_order_and_customer_instead_of_operation_key() {
+    void lists_of_refunds_show_the_order_and_the_customer() {
         file.start();
         file.submitLines();
         long refund = refundId();
@@ -153,7 +153,7 @@ class LinePagesTest {
     }
 
     @Test
-    void cancelling_batch_line_requires_role_csrf_token_and_reason() {
+    void cancelling_a_batch_line_requires_permission_and_a_reason() {
         long id = file.start();
         String form = "id=" + id + "&line=1&reason=";
         Visitor reviewer = new Visitor(desk).logIn("ann");
@@ -186,7 +186,7 @@ class LinePagesTest {
     }
 
     @Test
-    void cancelling_batch_row_leaves_existing_refund_with_same_operation_key_untouched() {
+    void cancelling_a_batch_line_cannot_cancel_a_refund_created_outside_the_batch() {
         long other = store.accepted();
         long id = file.line(desk.key(other).operationKey().value(), payment, "", "")
                 .start();

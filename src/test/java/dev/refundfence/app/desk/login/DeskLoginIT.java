@@ -54,7 +54,7 @@ class DeskLoginIT {
     }
 
     @Test
-    void forms_require_csrf_token_same_origin_and_tls() {
+    void forms_are_protected_against_csrf_and_unencrypted_connections() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             ann.open("/desk/login?next=//evil.example/desk")
                     .enter(stack.operators().first());
@@ -89,7 +89,7 @@ class DeskLoginIT {
     }
 
     @Test
-    void cross_site_csv_download_and_oversized_login_form_are_rejected() {
+    void rejects_cross_site_downloads_and_oversized_login_requests() {
         try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
             RequestOptions large = RequestOptions.create()
                     .setForm(FormData.create().set("name", "n".repeat(9_000)))

@@ -57,7 +57,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void copying_another_users_session_data_in_database_ends_session() {
+    void session_ends_if_its_stored_data_is_tampered_with() {
         String ann = ids(new Visitor(desk).logIn("ann").cookies.get(COOKIE)).getFirst();
         desk.store.rows.execute(
                 "UPDATE SPRING_SESSION_ATTRIBUTES mine, SPRING_SESSION me, SPRING_SESSION_ATTRIBUTES hers,"
@@ -70,7 +70,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void login_and_logout_invalidate_earlier_cookie() {
+    void old_session_cookie_stops_working_after_login_or_logout() {
         Visitor before = copyOf(vera);
         vera.logIn("ann");
         Visitor after = copyOf(vera);
@@ -82,7 +82,7 @@ class DeskSessionsTest {
     }
 
     @Test
-    void wrong_password_starts_no_session_and_keeps_return_url() {
+    void wrong_password_does_not_start_a_session() {
         Visitor stranger = new Visitor(desk);
 
         String again = stranger.post("/desk/login", "name=nobody&password=wrong&next=" + PAGE)
@@ -98,7 +98,7 @@ class DeskSessionsTest {
                 "LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000",
                 "CREATION_TIME = CREATION_TIME - 12 * 3600000"
             })
-    void session_ends_after_idle_hour_or_twelve_hours(String ageing) {
+    void session_expires_when_it_is_idle_or_too_old(String ageing) {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET " + ageing + own);
 
         assertEnded(vera);

@@ -188,7 +188,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void login_error_distinguishes_missing_groups_claim_from_having_no_role() {
+    void login_error_explains_why_the_user_has_no_role() {
         issuer.idToken.put("groups", List.of());
         assertThat(logIn().body()).contains("none of your groups has a role");
 
@@ -202,7 +202,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void groups_come_from_userinfo_when_refresh_returns_no_id_token() {
+    void groups_are_read_from_the_userinfo_endpoint_if_there_is_no_id_token() {
         issuer.idToken.remove("groups");
         issuer.userInfo.putAll(Map.of("employee_id", person, "groups", List.of("support", "finance")));
         logIn();
@@ -215,7 +215,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void token_refresh_revokes_role_removed_at_identity_provider() {
+    void operator_loses_a_role_that_is_removed_at_the_identity_provider() {
         logIn();
         issuer.idToken.put("groups", List.of("finance"));
 
@@ -268,7 +268,7 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
-    void operator_removed_from_only_shop_group_can_no_longer_view_refunds() {
+    void operator_who_belongs_to_no_shop_cannot_view_refunds() {
         String refund = desk.page("refund", desk.failed());
         issuer.idToken.put("groups", List.of("support", "shop-team"));
         logIn();

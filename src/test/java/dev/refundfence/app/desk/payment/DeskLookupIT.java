@@ -45,7 +45,7 @@ class DeskLookupIT {
     }
 
     @Test
-    void looking_up_unregistered_payment_at_stripe_shows_its_earlier_refunds() {
+    void looking_up_a_payment_at_stripe_shows_its_existing_refunds() {
         String payment = "pi_neverregistered";
         String charge = FakeStripe.chargeOf(payment);
         scene.stripe.captureFirstPart(payment, 4_000, 10_000, "eur");

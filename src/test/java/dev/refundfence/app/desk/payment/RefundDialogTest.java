@@ -83,7 +83,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void no_duplicate_warning_if_operator_saw_earlier_refund_before_confirming() {
+    void refund_is_not_flagged_as_a_duplicate_of_refunds_that_the_dialog_showed() {
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
         long shops = desk.store.accepted(payment);
         Page dialog = dialog(payment, "5");
@@ -100,7 +100,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void dashboard_refund_made_after_preview_blocks_operators_refund() {
+    void refund_is_rejected_if_a_dashboard_refund_is_made_while_the_dialog_is_open() {
         Page dialog = dialog(payment, "5");
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
 
@@ -146,7 +146,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void small_refund_waits_for_approval_if_dialog_announced_approval() {
+    void small_refund_waits_for_approval_if_the_dialog_said_it_would() {
         assertThat(confirm(dialog(payment, "1.00"), "alone", "false")).contains(WAITS);
     }
 
@@ -164,7 +164,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void small_manual_payout_waits_for_approval_if_form_announced_approval() {
+    void small_manual_payout_waits_for_approval_if_the_form_said_it_would() {
         Page saved = paymentPage(payment)
                 .decide("/desk/payment/decide", "record_transfer", "amount", "1", "record_transfer-needs-approval", "");
 
@@ -176,7 +176,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void desk_warns_before_operator_disregards_external_refund_confirmed_by_provider() {
+    void desk_warns_against_dismissing_a_refund_that_the_provider_confirmed() {
         new ReviewFixture(desk.store).outside(payment, 50, true);
 
         assertThat(paymentPage(payment)

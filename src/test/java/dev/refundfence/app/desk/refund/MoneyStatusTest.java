@@ -80,14 +80,14 @@ class MoneyStatusTest {
     }
 
     @Test
-    void only_large_chargeback_marks_waiting_refund_as_possibly_paid() {
+    void unsent_refund_is_shown_as_possibly_paid_after_a_large_chargeback() {
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 200).status()).isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status())
                 .isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
     }
 
     @Test
-    void refund_in_review_for_unapproved_decision_is_shown_as_unpaid() {
+    void refund_is_shown_as_unpaid_if_its_decision_was_never_approved() {
         assertThat(inReview(ReviewReason.DECISION_UNAPPROVED).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
     }
 
@@ -100,7 +100,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void unsent_refund_shows_cancelling_if_batch_is_cancelled_but_not_paused() {
+    void unsent_refund_of_a_cancelled_batch_is_shown_as_being_cancelled() {
         assertThat(ready().with(it -> it.batchState = BatchState.PAUSED).status())
                 .isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().with(it -> it.batchState = BatchState.CANCELLED).status())
@@ -139,7 +139,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void refund_waiting_for_capture_shows_reason() {
+    void desk_explains_that_a_refund_is_waiting_for_the_payment_to_be_captured() {
         assertThat(ready().with(it -> it.stopReason = StopReason.NOT_CAPTURED)
                         .summary()
                         .when())
@@ -147,7 +147,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void review_form_prefills_refund_id_and_amount_only_if_provider_confirmed_them() {
+    void review_form_is_prefilled_only_with_values_that_the_provider_confirmed() {
         SampleRefund proven = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1510);
         assertThat(DecisionForm.prefilledFor(proven.view()))
                 .extracting(DecisionForm::providerRefundId, DecisionForm::amount)
@@ -163,7 +163,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void possible_duplicate_advice_depends_on_whether_provider_confirmed_other_refund() {
+    void advice_says_whether_the_provider_confirmed_a_possible_duplicate() {
         SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
@@ -176,7 +176,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void failed_refund_of_disputed_payment_is_described_as_never_being_sent() {
+    void desk_does_not_promise_that_a_failed_refund_will_resume_after_a_dispute() {
         SampleRefund rejected = failed("exceeds_refundable").with(it -> it.isDisputed = true);
 
         assertThat(rejected.summary().when()).contains("will not be sent").doesNotContain("resume");

@@ -90,7 +90,7 @@ class RefundPageTest {
 
     /** A reason that says so would contradict the status whenever an earlier send has got no response. */
     @Test
-    void text_explaining_why_review_is_needed_never_says_whether_customer_was_paid() {
+    void review_reasons_do_not_say_whether_the_customer_was_paid() {
         REFUNDS.values().stream()
                 .map(refund -> refund.view().cause())
                 .filter(cause -> cause != null)
@@ -110,7 +110,7 @@ class RefundPageTest {
     }
 
     @Test
-    void suggested_next_step_is_never_to_ask_provider_again() {
+    void page_never_suggests_checking_with_the_provider_again() {
         for (ReviewReason reason : ReviewReason.values()) {
             assertThat(typical(reason).summary().nextStep())
                     .doesNotContainPattern("(?i)(ask|check with) (the provider )?again");

@@ -214,7 +214,7 @@ class DeskFindIT {
     @Test
     @Tag("long")
     @Tag("desk")
-    void payment_page_shows_refunds_and_escapes_scripts() {
+    void payment_page_shows_refunds_with_html_escaped() {
         var elsewhere = new ReportedRefund(
                 SCRIPT,
                 List.of("wallet-order-7735/order-7735"),

@@ -57,7 +57,7 @@ class FindPagesTest {
     }
 
     @Test
-    void number_matching_both_order_id_and_amount_lists_both_results() {
+    void searching_for_a_number_finds_both_ids_and_amounts() {
         var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-912800");
         store.paymentIntake.register(new Payment(StoreFixture.SHOP, "912800", at, new Money(500, "EUR")));
         assertThat(search("912800").select("h1").text()).isEqualTo("Payment 912800");

@@ -67,7 +67,7 @@ class ChatNotifierTest {
     }
 
     @Test
-    void thousand_inbox_entries_produce_one_notification() {
+    void a_thousand_new_tasks_cause_only_one_chat_message() {
         for (int round = 0; round < 10; round++) {
             add(100);
             notifier.runRound();
@@ -81,7 +81,7 @@ class ChatNotifierTest {
     }
 
     @Test
-    void notification_is_not_delayed_forever_while_inbox_keeps_growing() {
+    void chat_message_is_sent_even_if_new_tasks_never_stop_arriving() {
         for (int round = 0; round < ChatNotifier.MAX_ROUNDS_OF_GROWTH; round++) {
             add(1);
             notifier.runRound();
@@ -126,7 +126,7 @@ class ChatNotifierTest {
     }
 
     @Test
-    void notifies_when_inbox_grows_but_not_when_it_shrinks() {
+    void notifies_operators_of_new_tasks_but_not_of_finished_ones() {
         inbox.put("file", 3L);
         add(1);
         quietTimePassesAndTwoRoundsRun();

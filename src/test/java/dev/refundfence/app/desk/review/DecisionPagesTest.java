@@ -37,7 +37,7 @@ class DecisionPagesTest {
     private final DeskClient bob = desk.as("bob");
 
     @Test
-    void manual_payout_is_not_offered_for_bounced_refund_during_dispute() {
+    void manual_payout_is_not_offered_while_the_payment_is_disputed() {
         long refund = store.returned(store.closedAsSucceeded().jobId());
         store.rows.backdateSends(refund, "2 HOUR");
         assertThat(ann.open(desk.page("refund", refund)).text()).contains("you do not have the money", TRANSFER);
@@ -56,7 +56,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void failed_refund_page_warns_if_provider_reports_payment_already_refunded() {
+    void page_of_a_failed_refund_warns_if_the_customer_may_already_have_been_paid() {
         long refund = desk.failed();
         assertThat(ann.open(desk.page("refund", refund)).text()).contains("failed because", TRANSFER);
 
@@ -73,7 +73,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void two_operators_can_close_failed_refund_as_covered_by_chargeback() {
+    void operators_can_close_a_failed_refund_if_a_chargeback_paid_the_customer() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
         Page form = ann.open(desk.page("refund", refund));
@@ -127,7 +127,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void second_refund_from_same_shop_is_not_flagged_duplicate() {
+    void second_refund_that_a_shop_requests_is_not_flagged_as_a_duplicate() {
         long second = store.accepted(desk.payment(store.closedAsSucceeded().jobId()));
 
         assertThat(ann.open(desk.page("refund", second)).text()).contains("€15.00 Scheduled Original payment");
@@ -380,7 +380,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void refunds_above_refundable_balance_can_be_marked_already_paid_in_bulk() {
+    void bulk_form_can_mark_refunds_as_already_paid() {
         long refund = store.accepted(store.payment(1_500, "EUR"));
         stopByDashboardRefunds(refund, 500);
         Page list = ann.open("/desk/many?cause=exceeds_refundable&all=true");

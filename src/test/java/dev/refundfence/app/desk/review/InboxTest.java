@@ -69,7 +69,7 @@ class InboxTest {
     }
 
     @Test
-    void inbox_lists_and_counts_everything_awaiting_approval() {
+    void work_queue_lists_everything_that_awaits_approval() {
         int before = countInMenu(bob.open("/desk"));
         String asked = askedByAnn(store.payment());
         long proposed = proposedByAnn();
@@ -100,7 +100,7 @@ class InboxTest {
     }
 
     @Test
-    void settlement_file_stays_in_inbox_until_operator_explains_its_discrepancies() throws IOException {
+    void settlement_file_is_flagged_until_an_operator_explains_its_discrepancies() throws IOException {
         long file = settlementFile("re_unknown");
         String entry = "a[href$=statement?id=" + file + "]";
         assertThat(bob.open("/desk").select(entry).text()).contains("re_unknown.csv has 1 unresolved difference");
@@ -118,7 +118,7 @@ class InboxTest {
     }
 
     @Test
-    void settlement_file_resolved_during_background_recount_stays_out_of_inbox() throws IOException {
+    void background_job_does_not_reopen_a_resolved_settlement_file() throws IOException {
         long file = settlementFile("re_overtaken");
         Settlements settlements = desk.context.getBean(Settlements.class);
         var differences = new OpenDifferences(store.transactions);
@@ -143,7 +143,7 @@ class InboxTest {
     }
 
     @Test
-    void daily_totals_group_that_days_refunds_by_outcome() {
+    void daily_totals_are_grouped_by_refund_outcome() {
         List<Long> refunds = List.of(
                 store.closedAsSucceeded().jobId(),
                 store.closedAsSucceeded().jobId(),
@@ -187,7 +187,7 @@ class InboxTest {
     }
 
     @Test
-    void inbox_count_in_menu_is_cached() {
+    void number_of_open_tasks_in_the_menu_is_cached() {
         var counted = new AtomicInteger();
         var nanos = new AtomicLong();
         var menu = new MenuCount(counted::incrementAndGet, nanos::get);

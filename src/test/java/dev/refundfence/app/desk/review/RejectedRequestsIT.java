@@ -42,7 +42,7 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void rejected_request_dismissed_by_operator_is_not_paid_when_retried() {
+    void request_that_an_operator_dismissed_is_not_paid_when_retried() {
         var request = new NewRefund("rma-8841", "pay-rma-8841", new Money(3_000, "EUR"));
         assertThat(scene.shop.refunds().request(request)).isInstanceOf(Acceptance.Deferred.class);
 
@@ -69,7 +69,7 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void operator_cannot_dismiss_rejected_request_that_shop_has_since_corrected() {
+    void operator_cannot_dismiss_a_request_that_the_shop_has_corrected() {
         var http = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
         scene.capture("rma-8842", CAPTURED);
         assertThat(http.post("/v1/refunds", "rma-8842", IntakeClient.refundBody("pay-rma-8842", 3_000, "USD"))

@@ -92,7 +92,7 @@ class DeskReconciliationIT {
     }
 
     @Test
-    void upload_rejects_invalid_file_and_asks_to_confirm_suspicious_file() throws IOException {
+    void invalid_files_are_rejected_and_suspicious_files_need_confirmation() throws IOException {
         String strangers = HEADER
                 + IntStream.range(0, 20)
                         .mapToObj(i -> line("re_<img/src=x>" + i, "-1.00"))

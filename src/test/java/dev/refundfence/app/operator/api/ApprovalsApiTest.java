@@ -114,7 +114,7 @@ class ApprovalsApiTest {
     }
 
     @Test
-    void operator_can_list_approve_and_reject_refunds_awaiting_approval() {
+    void operator_can_approve_or_reject_a_requested_refund() {
         OperatorHttpClient bob = fixture.as("Bob");
         for (String key : new String[] {name, name + "-b"}) {
             assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"")

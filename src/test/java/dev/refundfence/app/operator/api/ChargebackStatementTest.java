@@ -30,7 +30,7 @@ class ChargebackStatementTest {
     private final String name = UUID.randomUUID().toString().replace("-", "");
 
     @Test
-    void chargeback_is_deducted_but_stays_unreconciled_until_provider_confirms() throws SQLException {
+    void chargeback_is_a_discrepancy_until_the_provider_confirms_it() throws SQLException {
         register(false);
 
         long file = upload(chargeback(1));
@@ -70,7 +70,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_after_won_dispute_is_deducted_even_if_earlier_one_was_never_uploaded() throws SQLException {
+    void new_chargeback_is_deducted_even_after_a_dispute_was_won() throws SQLException {
         register(false);
         upload(row("txn_back", "dispute_reversal", "du_", "47.00"));
         report(Dispute.Status.WON, WHOLE);
@@ -80,7 +80,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_stays_unreconciled_after_operator_dismisses_first() throws SQLException {
+    void dismissing_one_chargeback_does_not_hide_a_second_one() throws SQLException {
         register(false);
         upload(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "47.00"));
         long file = upload(chargeback(2));
@@ -91,7 +91,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_with_different_amount_stays_unreconciled_until_operator_explains_it() throws SQLException {
+    void chargeback_with_an_unexpected_amount_is_flagged_until_an_operator_explains_it() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(700, "SEK"));
         long file = upload(chargeback(1));
@@ -120,7 +120,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissed_chargeback_counts_again_when_reported_for_correct_payment() throws SQLException {
+    void dismissed_chargeback_is_reopened_when_a_new_file_corrects_its_payment_id() throws SQLException {
         register(false);
         uploadForWrongPayment();
         dismiss();
@@ -132,7 +132,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissed_chargeback_counts_again_when_reported_with_correct_amount() throws SQLException {
+    void dismissed_chargeback_is_reopened_when_a_new_file_corrects_its_amount() throws SQLException {
         register(false);
         upload(chargeback(1).replace("47.00", "0.01"));
         dismiss();
@@ -146,7 +146,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_keeps_its_payment_when_reversal_names_different_payment() {
+    void reversal_cannot_move_a_chargeback_to_a_different_payment() {
         upload(chargeback(1));
 
         upload(row("txn_back", "dispute_reversal", "du_", "47.00")
@@ -163,7 +163,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_dismissed_in_one_file_is_flagged_again_in_later_file() throws SQLException {
+    void dismissed_chargeback_is_flagged_again_if_it_appears_in_a_new_file() throws SQLException {
         long wrong = uploadForWrongPayment();
         String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"wrong file\"}"
                 .formatted(name, ours(wrong).getFirst().path("digest").asString());
@@ -195,7 +195,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void unknown_chargeback_is_flagged_only_if_file_names_no_payment() {
+    void chargeback_without_a_payment_id_is_a_discrepancy() {
         assertThat(differences(upload(chargeback(1)))).isEmpty();
 
         String unnamed =
@@ -212,7 +212,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_of_unknown_payment_stays_unreconciled_if_only_partly_reversed() {
+    void partly_reversed_chargeback_without_a_payment_id_is_still_a_discrepancy() {
         String unnamed = HEADER.replace("payment_intent_id", "other")
                 + chargeback(1)
                 + row("txn_back", "dispute_reversal", "du_", "20.00");
@@ -221,7 +221,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void unmatched_chargeback_is_offset_by_later_reversal() {
+    void chargeback_is_not_offset_by_a_reversal_listed_above_it() {
         String header = HEADER.replace("payment_intent_id", "other");
         String back = row("txn_back", "dispute_reversal", "du_", "47.00");
 
@@ -230,7 +230,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_minus_partial_reversal_matches_amount_lost_in_dispute() throws SQLException {
+    void partly_reversed_chargeback_matches_a_partly_lost_dispute() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(WHOLE.minor() - 2_000, WHOLE.currency()));
 
@@ -239,7 +239,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_partly_reversed_then_charged_again_matches_fully_lost_dispute() throws SQLException {
+    void several_chargeback_lines_can_add_up_to_one_lost_dispute() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
@@ -251,7 +251,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void won_dispute_does_not_match_chargeback_that_was_only_partly_reversed() throws SQLException {
+    void partly_reversed_chargeback_is_a_discrepancy_if_the_dispute_was_won() throws SQLException {
         register(false);
         report(Dispute.Status.WON, WHOLE);
         String lines = chargeback(1)
@@ -282,7 +282,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_is_marked_possibly_reversed_when_newest_entry_is_reversal() throws SQLException {
+    void chargeback_is_marked_as_possibly_reversed_if_its_latest_line_is_a_reversal() throws SQLException {
         register(false);
         String lines = chargeback(1).replace("\n", ",2026-01-01 00:00:00\n")
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n")

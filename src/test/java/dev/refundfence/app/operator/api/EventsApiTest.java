@@ -126,7 +126,7 @@ class EventsApiTest {
                 "{\"reason\":\"r\"}|400 body_invalid",
                 "{\"event_ids\":[null],\"reason\":\"r\"}|200 ",
             })
-    void resend_request_without_events_or_reason_is_rejected(String body, String answer) {
+    void resending_events_requires_event_ids_and_a_reason(String body, String answer) {
         assertThat(fixture.as("ann").post(REDRIVE, body).brief().strip()).isEqualTo(answer.strip());
     }
 

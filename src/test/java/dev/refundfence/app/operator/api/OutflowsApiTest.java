@@ -39,7 +39,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void marking_refund_already_paid_is_rejected_if_it_changed_since_viewed() {
+    void cannot_mark_a_refund_as_already_paid_based_on_outdated_information() {
         OperatorHttpClient ann = fixture.as("ann");
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
@@ -59,7 +59,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void manual_payout_stays_deducted_after_rejection_until_two_operators_remove_it() {
+    void removing_a_recorded_manual_payout_takes_two_operators() {
         long proposal = resolvePayment("record_transfer", "\"moved_minor\":300").id();
 
         assertThat(fixture.as("bob")
@@ -85,7 +85,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void two_operators_can_close_alert_about_failed_refund_that_was_paid() {
+    void two_operators_can_close_an_alert_about_an_unexpectedly_paid_refund() {
         fixture.as("bob")
                 .approve(fixture.as("ann").resolve(key, "confirm_nothing_moved").id(), "release 9.00 TWD");
         fixture.providerPaid(key, "late-" + key, 900, true);
@@ -106,7 +106,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void rejecting_proposal_requires_reason_and_is_forbidden_for_viewers() {
+    void rejecting_a_proposal_requires_permission_and_a_reason() {
         String version =
                 fixture.as("vera").get(payment).body().required("version").asString();
         String body = OperatorHttpClient.resolution(version, "record_transfer", "\"moved_minor\":100");
@@ -128,7 +128,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void rejects_decision_for_unknown_payment_or_sent_to_wrong_endpoint() {
+    void decision_sent_to_the_wrong_endpoint_is_rejected() {
         OperatorHttpClient ann = fixture.as("ann");
 
         assertThat(ann.get(payment + "x").brief()).isEqualTo("404 not_found");

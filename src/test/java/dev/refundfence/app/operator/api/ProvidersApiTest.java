@@ -47,7 +47,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void resume_is_rejected_if_provider_was_paused_again_meanwhile() {
+    void outdated_request_to_resume_a_paused_provider_is_rejected() {
         put("rita", "{\"sends_paused\":true,\"reason\":\"maintenance\"}");
         String stale = resume(LEDGER);
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"it pays twice\"}");

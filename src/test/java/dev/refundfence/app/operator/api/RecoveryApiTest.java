@@ -93,7 +93,7 @@ class RecoveryApiTest {
     }
 
     @Test
-    void status_command_suggests_only_data_lost_flag_when_commits_are_missing() throws IOException {
+    void status_command_suggests_how_to_end_recovery_mode() throws IOException {
         assertThat(fixture.command(home, "vera", "recovery", "status")).contains("Recovery mode is off");
 
         setCause("server_changed");

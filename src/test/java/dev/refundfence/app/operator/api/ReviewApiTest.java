@@ -77,7 +77,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void cancel_rejects_sent_finished_and_unknown_refunds() {
+    void cannot_cancel_a_refund_that_was_already_sent() {
         String key = fixture.lookedUp(5, "TWD");
 
         assertThat(cancel("ann", key).brief()).isEqualTo("409 already_sent");
@@ -245,7 +245,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void marking_small_refund_failed_or_rechecking_provider_needs_no_approval() {
+    void low_risk_decisions_need_no_approval() {
         String small = fixture.lookedUp(10, "TWD");
         String large = fixture.lookedUp(1_000_000, "TWD");
 
@@ -258,7 +258,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void decision_needs_approval_if_amount_exceeds_limit_or_currency_has_no_limit() {
+    void decision_about_a_large_refund_needs_approval() {
         String large = fixture.lookedUp(11, "TWD");
         String other = fixture.lookedUp(1, "EUR");
         fixture.paidInReview(large, 11);
@@ -341,7 +341,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void rejects_failing_just_sent_refund_or_resending_with_expired_idempotency_key() {
+    void decisions_that_come_too_early_or_too_late_are_rejected() {
         String early = fixture.lookedUp(5, "TWD");
         fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
         String old = fixture.lookedUp(5, "TWD");

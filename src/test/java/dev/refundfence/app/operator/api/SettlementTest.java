@@ -66,7 +66,7 @@ class SettlementTest {
     }
 
     @Test
-    void upload_without_database_privilege_says_administrator_must_fix_it() throws Exception {
+    void upload_fails_with_a_helpful_error_if_a_database_privilege_is_missing() throws Exception {
         Path file = file(HEADER + line("rejected-key", 900, "succeeded"));
         SchemaAccess access = fixture.access;
         JdbcClient owner = JdbcClient.create(
@@ -151,7 +151,7 @@ class SettlementTest {
     }
 
     @Test
-    void upload_is_rejected_for_unknown_provider_wrong_role_or_content_type() {
+    void invalid_or_unauthorized_upload_is_rejected() {
         String file = HEADER + line("k", 900, "failed");
 
         assertThat(fixture.as("ann")
@@ -197,7 +197,7 @@ class SettlementTest {
     }
 
     @Test
-    void file_matching_no_known_refund_requires_force_option() throws IOException {
+    void file_with_only_unknown_refunds_is_rejected_unless_forced() throws IOException {
         Path file = file(HEADER + lines("foreign", 20));
 
         assertThat(reconcile(file)).contains("from another account", "add --force", "exit 2");
@@ -208,7 +208,7 @@ class SettlementTest {
     }
 
     @Test
-    void upload_stores_nothing_if_option_is_invalid_or_expected_count_differs() throws IOException {
+    void upload_with_wrong_command_line_options_stores_nothing() throws IOException {
         Path file = file(HEADER + lines("counted", 3));
 
         assertThat(reconcile(file, "--since", "monday")).contains("--since must be", "exit 2");

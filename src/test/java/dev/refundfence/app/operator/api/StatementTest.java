@@ -65,7 +65,7 @@ class StatementTest {
     }
 
     @Test
-    void failed_refund_listed_as_paid_then_returned_needs_no_action() throws SQLException {
+    void failed_refund_needs_no_action_if_its_money_came_back() throws SQLException {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
                 INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state, proven)
@@ -80,7 +80,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_settled_twice_is_flagged_but_overlapping_files_are_not() throws SQLException {
+    void overlapping_settlement_files_do_not_make_a_refund_look_paid_twice() throws SQLException {
         book("lap", "succeeded", TEN_EUROS, 3);
         long balance = upload(refund("txn_lap", "lap", 3));
         long payout = upload(charge(4) + refund("txn_lap", "lap", 3));
@@ -140,7 +140,7 @@ class StatementTest {
     }
 
     @Test
-    void refund_listed_twice_far_apart_in_file_is_one_discrepancy() throws SQLException {
+    void duplicate_lines_that_are_far_apart_count_as_one_discrepancy() throws SQLException {
         book("far", "succeeded", TEN_EUROS, 2);
         String between = IntStream.range(0, SettlementFiles.CHUNK_SIZE / 2)
                 .mapToObj(i -> refund("txn_out" + i, "gap" + i, 2) + "txn_in" + i + ",,refund_failure,re_gap" + i
@@ -153,7 +153,7 @@ class StatementTest {
     }
 
     @Test
-    void operators_explanation_stops_applying_when_discrepancy_changes() throws SQLException {
+    void explained_discrepancy_is_reopened_when_it_changes() throws SQLException {
         book("told", "succeeded", new Money(1_001, "EUR"), 2);
         long file = upload(refund("txn_told", "told", 2));
         String path = PATH + file + "/explanations";
@@ -178,7 +178,7 @@ class StatementTest {
 
     @ParameterizedTest
     @CsvSource({"failed,not_in_books open", "returned,came_back open"})
-    void handwritten_settlement_file_cannot_override_providers_record_of_paid_refund(String status, String difference)
+    void handwritten_settlement_file_cannot_hide_that_a_refund_was_paid(String status, String difference)
             throws SQLException {
         String name = "silenced-" + status;
         book(name, "failed", TEN_EUROS, 2);
@@ -195,7 +195,7 @@ class StatementTest {
     }
 
     @Test
-    void detects_returned_refund_listed_twice_or_with_wrong_amount() throws SQLException {
+    void reports_a_discrepancy_when_the_provider_returns_the_wrong_amount() throws SQLException {
         book("short", "returned", TEN_EUROS, 3);
         book("double", "returned", TEN_EUROS, 3);
 
@@ -213,7 +213,7 @@ class StatementTest {
     }
 
     @Test
-    void bounced_refund_is_flagged_if_settlement_file_lacks_returned_money() throws SQLException {
+    void reports_a_discrepancy_if_the_money_of_a_failed_refund_never_comes_back() throws SQLException {
         book("ancient", "returned", TEN_EUROS, 90);
         fixture.sql
                 .sql(

@@ -110,7 +110,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void concurrent_retries_with_forgotten_idempotency_key_pay_only_one_duplicate() {
+    void concurrent_retries_pay_only_one_duplicate_after_the_ledger_forgets_the_key() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
@@ -130,7 +130,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void idempotency_keys_with_same_prefix_have_separate_refund_totals() {
+    void idempotency_keys_that_share_a_prefix_are_not_confused() {
         String key = client.caller().caller();
         String far = key + "x".repeat(100);
         client.plan("{'do':'forget_key','for_ref_tx':'pay-1'}");

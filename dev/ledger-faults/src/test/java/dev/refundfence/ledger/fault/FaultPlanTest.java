@@ -57,7 +57,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void same_seed_affects_same_requests_in_any_order() {
+    void seed_decides_which_requests_get_faults_regardless_of_their_order() {
         List<String> forwards = injected(7, IntStream.range(0, 200).toArray());
         List<String> backwards =
                 injected(7, IntStream.range(0, 200).map(i -> 199 - i).toArray());

@@ -69,7 +69,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void injected_429_has_retry_after_and_executes_nothing() {
+    void injected_429_asks_the_client_to_retry_and_moves_no_money() {
         client.plan("{'do':'answer_429','for_key':'refund-1','times':1}");
         Response response = client.refund("refund-1");
         assertThat(response.status()).isEqualTo(429);
@@ -137,7 +137,7 @@ class FaultyResponsesTest {
     }
 
     @Test
-    void head_request_does_not_reveal_hidden_refund() {
+    void refund_hidden_from_lookups_is_also_hidden_from_http_head_requests() {
         client.plan("{'do':'hide','for_key':'refund-1'}");
         client.refund("refund-1");
         String path = "/ledger/v1/transactions/refund-1";

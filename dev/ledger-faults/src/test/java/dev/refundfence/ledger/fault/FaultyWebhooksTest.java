@@ -77,7 +77,7 @@ class FaultyWebhooksTest {
     }
 
     @Test
-    void late_webhook_is_overtaken_by_a_later_one() throws InterruptedException {
+    void delayed_webhook_arrives_out_of_order() throws InterruptedException {
         callAs("late");
         client.plan("{'do':'webhook_late','for_key':'late-1'}");
         client.refund("late-1");

@@ -74,7 +74,7 @@ class OutboxTest {
     }
 
     @Test
-    void refunds_next_event_can_be_sent_once_previous_one_is_delivered() {
+    void next_event_of_a_refund_can_be_sent_once_the_previous_one_is_delivered() {
         store.closedAsSucceeded();
         OutgoingEvent accepted = takeSingleEvent();
         makeAllEventsDue();
@@ -94,7 +94,7 @@ class OutboxTest {
     }
 
     @Test
-    void waiting_events_of_other_refunds_do_not_delay_new_event() {
+    void event_is_not_delayed_by_undelivered_events_of_unrelated_refunds() {
         store.closedAsSucceeded();
         store.closedAsSucceeded();
         outbox.takeDue(StoreFixture.SHOP, 10, LEASE);
@@ -133,7 +133,7 @@ class OutboxTest {
     }
 
     @Test
-    void undeliverable_event_unblocks_later_events_and_can_be_retried() {
+    void undeliverable_event_is_set_aside_and_can_be_retried() {
         store.closedAsSucceeded();
         OutgoingEvent accepted = takeSingleEvent();
         outbox.markUndeliverable(tryOf(accepted), "HTTP 500");

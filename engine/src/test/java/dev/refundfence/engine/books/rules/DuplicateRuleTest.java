@@ -38,7 +38,7 @@ class DuplicateRuleTest {
             seen in part           | REFUND   |  4500 |  3000 |  3000 | true
             seen money returned    | REFUND   |  3000 |  6000 |  3000 | false
             """)
-    void refund_is_possible_duplicate_if_caller_missed_dashboard_refund_or_chargeback(
+    void refund_is_a_possible_duplicate_if_the_caller_did_not_know_money_was_already_returned(
             String name, OutflowKind kind, long external, long seen, long amount, boolean isDuplicate) {
         addOutflow(kind, external, null, OutflowState.CONFIRMED, Status.SUCCEEDED);
 
@@ -57,7 +57,7 @@ class DuplicateRuleTest {
             100 | 2999 | 3000 | false
             100 | 3000 | 3000 | true
             """)
-    void configured_percentage_decides_how_large_dashboard_refund_counts_as_duplicate(
+    void amount_threshold_for_duplicates_is_configurable(
             int percent, long external, long amount, boolean isDuplicate) {
         thresholdPercent = percent;
         if (external > 0) {
@@ -74,7 +74,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void several_small_refunds_add_up_to_duplicate_threshold() {
+    void several_small_refunds_together_can_make_a_refund_a_possible_duplicate() {
         Refund refund = addOpenRefund(Requester.SHOP, 3_000);
         addDashboardRefund(1_000);
         assertThat(isPossibleDuplicate(refund)).isFalse();
@@ -108,7 +108,7 @@ class DuplicateRuleTest {
             batch 1 | batch 1 |    0
             batch 1 | batch 2 | 3000
             """)
-    void refund_requested_by_someone_else_counts_as_possible_duplicate(
+    void refunds_of_one_payment_from_two_requesters_are_possible_duplicates(
             String first, String second, long externalMinor) {
         Refund refund = addOpenRefund(requester(second), 3_000);
         Refund open = addOpenRefund(requester(first), 3_000);
@@ -130,7 +130,7 @@ class DuplicateRuleTest {
 
     @ParameterizedTest
     @CsvSource({"FAILED", "CANCELLED", "RETURNED"})
-    void retry_is_possible_duplicate_if_failed_original_is_paid_after_all(RefundState reported) {
+    void retry_is_a_possible_duplicate_if_the_provider_paid_the_original_after_all(RefundState reported) {
         Refund first = addRefund(Requester.SHOP, 3_000, 0, reported);
         Refund retry = addOpenRefund(Requester.SHOP, 3_000);
         assertThat(isPossibleDuplicate(retry)).isFalse();
@@ -140,7 +140,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void retry_is_possible_duplicate_if_original_was_corrected_to_succeeded() {
+    void retry_is_a_possible_duplicate_if_the_original_is_now_recorded_as_paid() {
         var recordedPayout = new RecordedPayout("re_1", new Money(3_000, "EUR"));
         var corrected = new Refund(
                 1,
@@ -210,7 +210,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void failed_refund_paid_after_its_retry_raises_double_refund_alert() {
+    void alerts_when_both_a_failed_refund_and_its_retry_turn_out_to_be_paid() {
         Refund first = addRefund(Requester.SHOP, 3_000, 0, RefundState.FAILED);
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addOutflow(OutflowKind.REFUND, 3_000, first, OutflowState.CONFIRMED, Status.SUCCEEDED);
@@ -225,7 +225,7 @@ class DuplicateRuleTest {
             3000 | []
             4500 | [PAID_TWICE]
             """)
-    void operator_is_alerted_if_dashboard_refund_that_replaced_ours_changes_amount(long external, String cases) {
+    void alerts_when_a_dashboard_refund_that_replaced_our_refund_has_a_different_amount(long external, String cases) {
         addRefund(Requester.SHOP, 3_000, 3_000, RefundState.PAID_ANOTHER_WAY);
         addDashboardRefund(external);
 

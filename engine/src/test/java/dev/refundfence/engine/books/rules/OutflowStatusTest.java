@@ -61,7 +61,7 @@ class OutflowStatusTest {
     private static final OutflowStatus REPORTED_BY_WEBHOOK = NONE.afterHint(SUCCEEDED, false, true, START);
 
     @Test
-    void refund_marked_paid_by_operators_is_reversed_if_lookup_shows_failure() {
+    void refund_that_operators_marked_as_paid_counts_as_unpaid_if_a_lookup_shows_it_failed() {
         OutflowStatus assigned = OutflowStatus.NONE
                 .afterProof(Status.FAILED, true, false, START)
                 .afterHint(Status.SUCCEEDED, false, false, START)
@@ -101,7 +101,7 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SUCCEEDED", "PENDING", "UNKNOWN"})
-    void unverified_refund_webhook_lowers_refundable_balance(Status reported) {
+    void refund_reported_by_webhook_is_counted_even_before_it_is_verified(Status reported) {
         assertThat(NONE.afterHint(reported, false, true, START).state()).isEqualTo(REPORTED);
     }
 
@@ -112,7 +112,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void pending_webhook_for_succeeded_refund_requires_new_lookup() {
+    void paid_refund_is_looked_up_again_if_a_webhook_says_it_is_pending() {
         OutflowStatus contradicted = PAID.afterHint(PENDING, false, true, START);
 
         assertThat(contradicted.needsLookup()).isTrue();
@@ -128,7 +128,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void successful_refund_is_looked_up_again_if_failure_webhook_came_first() {
+    void success_reported_after_a_failure_is_checked_with_a_lookup() {
         OutflowStatus early = NONE.afterHint(FAILED, false, true, START);
         assertThat(early.needsLookup()).isFalse();
 
@@ -176,7 +176,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void webhook_without_status_is_resolved_only_by_later_lookup() {
+    void webhook_without_a_status_requires_a_new_lookup() {
         OutflowStatus changed = PAID.afterHint(UNKNOWN, false, true, START);
 
         assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookup())
@@ -188,7 +188,7 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @CsvSource({"5, 35, REVERSED", "4, 35, REPORTED", "5, 34, REPORTED"})
-    void refund_from_settlement_file_is_discarded_if_repeated_lookups_find_nothing(
+    void refund_listed_in_a_settlement_file_is_discarded_if_lookups_never_find_it(
             int first, int second, OutflowState state) {
         OutflowStatus after = REPORTED_BY_FILE
                 .afterNotFound(true, CONTRACT, START.plusSeconds(first))
@@ -198,7 +198,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void refund_from_webhook_is_kept_even_if_lookups_find_nothing() {
+    void refund_reported_by_webhook_is_kept_even_if_lookups_find_nothing() {
         OutflowStatus notFound = REPORTED_BY_WEBHOOK
                 .afterNotFound(false, CONTRACT, START.plusSeconds(5))
                 .afterNotFound(false, CONTRACT, NEXT_DAY.minusSeconds(1));
@@ -209,7 +209,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void lookups_can_disprove_failure_in_settlement_file_but_not_in_webhook() {
+    void lookups_can_overrule_a_settlement_file_but_not_a_webhook() {
         OutflowStatus byFile = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, true, true, START));
         OutflowStatus byProvider = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, false, true, START));
 
@@ -219,7 +219,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void refund_dismissed_by_operators_stays_dismissed_until_provider_reports_success() {
+    void only_the_provider_reporting_success_revives_a_refund_that_operators_dismissed() {
         OutflowStatus dismissed = NONE.afterProof(PENDING, false, true, START).afterOperatorDecision(REVERSED);
 
         assertThat(dismissed.afterHint(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
@@ -230,7 +230,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void unverified_refund_is_discarded_if_provider_says_transaction_is_no_refund() {
+    void unverified_refund_is_discarded_if_the_provider_says_it_is_not_a_refund() {
         OutflowStatus revived = NONE.afterOperatorDecision(REVERSED).afterHint(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
@@ -266,7 +266,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void refund_marked_paid_by_operators_is_verified_by_one_successful_lookup() {
+    void lookup_can_confirm_a_refund_that_operators_marked_as_paid() {
         OutflowStatus checked = confirmedAgainstFailure().afterFound(SUCCEEDED, true, CONTRACT, START);
 
         assertThat(checked.proven()).isEqualTo(SUCCEEDED);
@@ -283,7 +283,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void lookup_showing_failure_reverses_refund_that_operators_twice_marked_paid() {
+    void provider_can_report_a_refund_as_failed_even_after_operators_confirmed_it_twice() {
         OutflowStatus confirmedAgain = confirmedAgainstFailure()
                 .afterInconclusiveLookup(CONTRACT, NEXT_DAY)
                 .afterOperatorsConfirmRefund(CONTRACT, NEXT_DAY);

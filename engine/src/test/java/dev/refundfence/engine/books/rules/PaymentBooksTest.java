@@ -47,7 +47,7 @@ class PaymentBooksTest {
     }
 
     @Test
-    void settlement_entry_for_finished_refund_forces_recalculation_of_payment_balance() {
+    void balance_is_recalculated_when_settlement_file_mentions_a_finished_refund() {
         Money amount = new Money(3_000, "EUR");
 
         assertThat(isOrdinaryAfterHint(amount, RefundState.RUNNING, null)).isTrue();

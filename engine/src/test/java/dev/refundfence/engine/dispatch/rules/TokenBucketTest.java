@@ -19,7 +19,7 @@ class TokenBucketTest {
     }
 
     @Test
-    void unused_permits_allow_only_short_burst() {
+    void long_idle_period_allows_only_a_short_burst_of_requests() {
         TokenBucket idle = TokenBucket.restore(25, NOW.minus(Duration.ofDays(1)), NOW);
 
         assertThat(idle.permits()).isEqualTo(7.5);
@@ -27,7 +27,7 @@ class TokenBucketTest {
     }
 
     @Test
-    void raising_low_limit_shortens_wait_for_permits() {
+    void raising_the_rate_limit_shortens_the_wait() {
         Instant paidUntil = TokenBucket.restore(0.001, NOW, NOW).minus(2).permitsUsedUntil(NOW);
 
         assertThat(TokenBucket.restore(25, paidUntil, NOW).permitsUsedUntil(NOW))

@@ -61,7 +61,7 @@ class OutcomeColumnsTest {
     }
 
     @Test
-    void unknown_stored_outcome_is_an_error() {
+    void loading_an_invalid_outcome_from_the_database_throws() {
         assertThatThrownBy(() -> new WordConverter<>(OutcomeKind.class).from("maybe"))
                 .hasMessageContaining("MAYBE");
         assertThatThrownBy(() -> OutcomeColumns.toOutcome(OutcomeKind.SUCCEEDED, null, null, null, false))

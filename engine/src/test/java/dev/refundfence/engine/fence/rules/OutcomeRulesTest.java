@@ -98,7 +98,7 @@ class OutcomeRulesTest {
 
     @ParameterizedTest
     @MethodSource("confirmations")
-    void operator_marking_refund_paid_counts_only_if_providers_result_is_unknown(
+    void marking_a_refund_paid_takes_effect_only_if_its_outcome_is_unknown(
             ProviderOutcome combined, ProviderOutcome expected) {
         assertThat(OutcomeRules.withConfirmation(combined, "re_1")).isEqualTo(expected);
         assertThat(OutcomeRules.withConfirmation(combined, null)).isEqualTo(combined);

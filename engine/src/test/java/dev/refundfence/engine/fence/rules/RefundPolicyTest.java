@@ -62,7 +62,7 @@ class RefundPolicyTest {
     }
 
     @Test
-    void pending_refund_is_rescheduled_with_providers_refund_id() {
+    void pending_refund_keeps_the_id_that_the_provider_assigned() {
         RefundFacts facts = CallHistory.of("send 0 pending").facts();
 
         Decision decision = RefundPolicy.decide(facts, outcome("pending"), Contracts.USUAL, CallHistory.at(1));

@@ -71,7 +71,7 @@ class RefundTransitionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void accepted_reviewed_and_finished_refunds_publish_events(Row row) {
+    void each_state_change_publishes_the_expected_event(Row row) {
         boolean publishesEvent = row.to().isClosed() || row.to() == RefundState.MANUAL_REVIEW;
         String ofState = publishesEvent ? "refund." + row.to().word() : null;
         String expected = switch (row.cause()) {

@@ -20,7 +20,7 @@ class WaitTest {
         "SELLER_DISCONNECTED, SELLER_DISCONNECTED, false",
         "SELLER_DISCONNECTED, UNREACHABLE, false"
     })
-    void deadline_restarts_when_refund_switches_between_seller_and_payment_problem(
+    void deadline_restarts_when_a_refund_starts_or_stops_waiting_for_a_disconnected_seller(
             StopReason first, StopReason next, boolean isNew) {
         var wait = new Wait(first, Instant.EPOCH);
         Instant later = Instant.EPOCH.plusSeconds(1);
@@ -29,7 +29,7 @@ class WaitTest {
     }
 
     @Test
-    void refund_awaiting_capture_keeps_its_deadline_when_unknown_refunds_appear() {
+    void deadline_does_not_restart_when_one_payment_problem_replaces_another() {
         var wait = new Wait(StopReason.NOT_CAPTURED, Instant.EPOCH);
 
         assertThat(wait.afterCall(StopReason.REFUNDS_UNEXPLAINED, Instant.EPOCH.plusSeconds(1)))

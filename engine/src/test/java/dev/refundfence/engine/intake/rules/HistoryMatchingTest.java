@@ -49,7 +49,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void refunds_without_id_match_on_same_amount_within_three_days() {
+    void refunds_without_an_id_are_matched_by_amount_and_approximate_date() {
         assertThat(match(List.of(declaredAt(JUNE_3)), listed("re_1", 3))).hasSize(1);
         assertThat(match(List.of(declaredAt(JUNE_3)), listed("re_1", 4))).isEmpty();
         assertThat(match(List.of(new EarlierRefund(1_501, JUNE_3, null, null)), listed("re_1", 0)))

@@ -29,7 +29,7 @@ class AdyenSettingsTest {
         "https://proxy.example, test, false",
         "http://127.0.0.1:9, live, false"
     })
-    void account_is_test_account_only_if_both_url_and_mode_say_test(String address, String mode, boolean isTest) {
+    void test_account_needs_both_a_test_url_and_test_mode(String address, String mode, boolean isTest) {
         assertThat(adyen.isTest(settings(address, mode))).isEqualTo(isTest);
     }
 

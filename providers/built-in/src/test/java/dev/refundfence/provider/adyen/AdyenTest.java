@@ -91,7 +91,7 @@ class AdyenTest {
         "500, 905, configuration, false, unknown: http_500_905",
         "422, 999, other, false, unknown: http_422_999"
     })
-    void classifies_error_responses_as_declined_not_sent_or_unknown(
+    void maps_each_error_response_to_a_refund_outcome(
             int status, String code, String type, boolean isTransient, String expected) throws IOException {
         String body = "{\"errorCode\":\"%s\",\"errorType\":\"%s\"}".formatted(code, type);
         try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
@@ -201,7 +201,7 @@ class AdyenTest {
     }
 
     @Test
-    void refund_reversal_with_different_key_or_amount_is_not_trusted() {
+    void reversal_webhook_that_does_not_match_the_refund_is_not_trusted() {
         SendRequest larger = account.newSendRequest(PAYMENT, new Money(3_000, "EUR"));
 
         assertThat(event(item("order-1", "REFUNDED_REVERSED", "true"))
@@ -226,7 +226,7 @@ class AdyenTest {
     }
 
     @Test
-    void detects_webhook_for_another_merchant_account_or_live_mode() {
+    void detects_a_webhook_meant_for_another_account() {
         String other = adyen.signedEventJson("R1", PAYMENT, "OtherShop", "", "1000", "EUR", "REFUND", "true");
         String live = item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":\"true\"");
 
@@ -264,7 +264,7 @@ class AdyenTest {
     }
 
     @Test
-    void ignores_unrelated_webhook_types_but_not_malformed_refund_or_dispute_webhooks() {
+    void only_irrelevant_webhook_types_are_ignored() {
         assertThat(hear("{\"type\":\"merchant.updated\",\"data\":{}}")).containsExactly(new Ignored());
         assertThat(event("{\"type\":\"balancePlatform.dispute.created\",\"data\":{}}")
                         .isUnreadable())

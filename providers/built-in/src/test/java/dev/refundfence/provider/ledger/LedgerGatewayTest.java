@@ -69,7 +69,7 @@ class LedgerGatewayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "debit-1", "/debit-1", "wallet-1/", "a/b/c", "wallet 1/debit-1"})
-    void rejects_payment_id_not_in_wallet_slash_debit_format(String paymentId) {
+    void rejects_malformed_payment_id(String paymentId) {
         SendRequest send = new SendRequest(
                 LedgerSends.KEY, "ledger", PROVIDER_KEY, paymentId, new Money(1500, "TWD"), null, null, null);
 
@@ -81,7 +81,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void refund_request_includes_stored_body_idempotency_key_and_caller() throws IOException {
+    void sends_the_stored_request_body_with_the_required_headers() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             String stored = "{ \"as\": \"it was rendered the first time\" }";
             gateway(server.address()).send(sendRequest(stored));
@@ -211,13 +211,13 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void rejects_debit_id_that_would_alter_url() {
+    void rejects_payment_id_that_would_alter_the_url() {
         assertThatIllegalArgumentException().isThrownBy(() -> LedgerPayment.of("wallet/.."));
         assertThat(LedgerPayment.of("wallet/..1").debitId()).isEqualTo("..1");
     }
 
     @Test
-    void refund_lookup_by_id_ignores_debit_with_that_id() throws IOException {
+    void lookup_by_id_does_not_mistake_a_payment_for_a_refund() throws IOException {
         String id = PROVIDER_KEY.value();
         try (RawServer server = new RawServer(
                 RawServer.answering(200, LedgerSends.entry("OK", 1400)),
@@ -242,7 +242,7 @@ class LedgerGatewayTest {
         "OK,                 wallet-2, 0,    0 EXPLAINED",
         "INSUFFICIENT_FUNDS, wallet-1, 0,    0 EXPLAINED"
     })
-    void fetching_payment_returns_its_amount_and_verifies_refunded_total(
+    void payment_lookup_checks_that_the_listed_refunds_add_up_to_the_refunded_total(
             String status, String wallet, long refunded, String expected) throws IOException {
         String debit =
                 LedgerSends.entry(status, refunded).replace("REFUND", "DEBIT").replace("wallet-1", wallet);
@@ -259,7 +259,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void can_parse_500_refunds_with_longest_ids_in_one_response() throws IOException {
+    void can_parse_a_large_response_with_500_refunds() throws IOException {
         String longest = "x".repeat(128);
         String page = IntStream.range(0, 500)
                 .mapToObj(number -> LedgerSends.entry("OK", 1500)
@@ -275,7 +275,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void payment_lookup_reports_http_error_when_listing_refunds_fails() throws IOException {
+    void payment_lookup_fails_if_the_refunds_cannot_be_listed() throws IOException {
         assertThat(readDebitWhoseListIs(RawServer.answering(502, "")).read())
                 .isEqualTo(
                         new PaymentRead.NoResponse(new NotSent("the payment's refunds could not be listed: http_502")));

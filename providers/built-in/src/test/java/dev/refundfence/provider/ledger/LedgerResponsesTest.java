@@ -62,7 +62,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void refund_lookup_with_id_of_debit_finds_nothing() {
+    void payment_is_not_mistaken_for_a_refund() {
         var result =
                 LedgerResponses.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
 
@@ -70,7 +70,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void webhook_timestamp_is_used_as_latest_possible_refund_creation_time() {
+    void refund_is_assumed_to_be_created_no_later_than_its_webhook() {
         String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
                 .formatted(entry("OK", 1500));
 
@@ -82,7 +82,7 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"NOTHING_TO_REFUND, true", "EXCEEDS_REFUNDABLE, true", "ALREADY_SETTLED, false"})
-    void decline_for_insufficient_refundable_balance_triggers_check_for_other_refunds(String status, boolean isHint) {
+    void payment_is_rechecked_if_the_ledger_says_too_little_is_left_to_refund(String status, boolean isHint) {
         var result = LedgerResponses.sendResult(sendRequest(null), answered(200, entry(status, 0)));
 
         assertThat(result.response().hint() != null).isEqualTo(isHint);
@@ -96,7 +96,7 @@ class LedgerResponsesTest {
         "ALREADY_SETTLED, already_settled",
         "INSUFFICIENT_FUNDS, insufficient_funds"
     })
-    void ledger_rejection_is_reported_as_declined_when_sending_and_failed_when_looked_up(String status, String code) {
+    void rejected_refund_is_reported_with_the_reason_for_the_rejection(String status, String code) {
         assertThat(sent(200, entry(status, 0))).isEqualTo(new Declined(code));
         assertThat(lookedUp(200, entry(status, 0))).isEqualTo(new Failed(ID, code));
     }
@@ -223,13 +223,13 @@ class LedgerResponsesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 204, 301, 307, 400, 401, 403, 404, 409, 422, 429, 500, 502, 503, 504, 599})
-    void a_response_without_a_ledger_code_leaves_the_outcome_unknown(int status) {
+    void error_page_from_a_proxy_leaves_the_outcome_unknown(int status) {
         assertThat(sent(status, "<html>proxy</html>")).isEqualTo(new Unknown("http_" + status));
         assertThat(lookedUp(status, "<html>proxy</html>")).isEqualTo(new Unknown("http_" + status));
     }
 
     @Test
-    void lookup_reports_not_found_only_for_404_with_ledgers_error_code() {
+    void refund_counts_as_not_found_only_if_the_ledger_explicitly_says_so() {
         assertThat(lookedUp(404, problem(404, "not_found"))).isEqualTo(new NotFound("by idempotency key"));
         assertThat(lookedUp(410, problem(410, "not_found"))).isInstanceOf(Unknown.class);
         assertThat(lookedUp(404, entry("OK", 1500))).isInstanceOf(Unknown.class);
@@ -255,7 +255,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void refund_outcome_is_unknown_when_ledger_reports_reused_signature() {
+    void outcome_is_unknown_if_the_ledger_rejects_the_request_as_a_replay() {
         assertThat(sent(401, problem(401, "replayed_request"))).isEqualTo(new Unknown("http_401_replayed_request"));
         assertThat(sent(401, problem(401, "signature_expired")))
                 .isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));

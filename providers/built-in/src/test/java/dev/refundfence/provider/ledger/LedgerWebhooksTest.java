@@ -36,7 +36,7 @@ class LedgerWebhooksTest {
     private static final String ID = PROVIDER_KEY.value();
 
     @Test
-    void accepts_signature_from_either_secret() {
+    void accepts_webhook_signed_with_the_old_or_the_new_secret() {
         assertThat(read(signed(OLD, body("OK", 1500, 1500)))).isInstanceOf(Authentic.class);
         assertThat(read(signed(NEW, body("OK", 1500, 1500)))).isInstanceOf(Authentic.class);
         assertThat(read(signed(secret("somebody else's own, of 32 bytes"), body("OK", 1500, 1500))))

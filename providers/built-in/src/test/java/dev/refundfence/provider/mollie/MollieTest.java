@@ -134,7 +134,7 @@ class MollieTest {
     }
 
     @Test
-    void refunded_total_reveals_dashboard_refund_that_mollie_does_not_list_yet() {
+    void detects_a_dashboard_refund_even_before_mollie_lists_it() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.emptyNextRefundLists("tr_1", 1);
         SendRequest send = account.newSendRequest("tr_1", TEN);
@@ -145,7 +145,7 @@ class MollieTest {
 
     @ParameterizedTest
     @CsvSource({"9.99, UNEXPLAINED", "10.00, EXPLAINED"})
-    void manual_payout_is_blocked_when_mollie_shows_too_little_refundable(String remaining, RefundCoverage verdict)
+    void manual_payout_is_blocked_if_mollie_says_too_little_is_left_to_refund(String remaining, RefundCoverage verdict)
             throws IOException {
         String payment = """
             {"id":"tr_1","status":"paid","amount":{"currency":"EUR","value":"80.00"},\
@@ -190,7 +190,7 @@ class MollieTest {
     }
 
     @Test
-    void refund_list_is_marked_incomplete_if_dashboard_refund_arrives_while_listing() {
+    void refund_list_is_marked_incomplete_if_a_refund_is_added_while_it_is_being_read() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.onceBeforeNextResponse("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
@@ -198,7 +198,7 @@ class MollieTest {
     }
 
     @Test
-    void lookup_searches_whole_account_if_refund_is_not_on_expected_payment() {
+    void lookup_finds_a_refund_even_if_it_belongs_to_an_unexpected_payment() {
         mollie.capture("tr_2", 100_000, "EUR");
         mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
@@ -212,7 +212,7 @@ class MollieTest {
     }
 
     @Test
-    void payment_lookup_is_inconclusive_if_chargeback_is_reversed_during_it() {
+    void payment_lookup_is_inconclusive_if_a_chargeback_is_reversed_at_the_same_time() {
         mollie.dispute("tr_1", "received");
         mollie.onceBeforeNextResponse("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
@@ -235,7 +235,7 @@ class MollieTest {
     }
 
     @Test
-    void classifies_live_mode_webhooks_unrelated_webhooks_and_id_only_webhooks() {
+    void distinguishes_relevant_webhooks_from_irrelevant_ones() {
         mollie.refundInDashboard("tr_1", 500);
 
         assertThat(hear(mollie.events().getLast().replace("\"test\"", "\"live\"")))
@@ -260,7 +260,7 @@ class MollieTest {
     }
 
     @Test
-    void mollies_legacy_webhook_format_is_ignored_with_warning() {
+    void webhook_in_the_legacy_format_is_ignored_with_a_warning() {
         assertThat(account.readWebhook(Map.of(), "id=tr_1"))
                 .singleElement()
                 .isInstanceOfSatisfying(

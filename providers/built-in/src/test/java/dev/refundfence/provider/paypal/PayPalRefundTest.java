@@ -11,7 +11,7 @@ class PayPalRefundTest {
 
     @ParameterizedTest
     @CsvSource({"PENDING, echeck", "FAILED, failed", "CANCELLED, cancelled"})
-    void failed_refund_does_not_report_reason_why_it_was_pending(String status, String reason) {
+    void reason_for_a_delay_is_not_reported_as_the_reason_for_a_failure(String status, String reason) {
         Json refund = Json.parse("""
             {"id":"R1","amount":{"value":"5.00","currency_code":"EUR"},"status_details":{"reason":"ECHECK"}}""");
 

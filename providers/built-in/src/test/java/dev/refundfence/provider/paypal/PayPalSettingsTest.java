@@ -17,7 +17,7 @@ class PayPalSettingsTest {
     private final PayPalProvider paypal = new PayPalProvider();
 
     @Test
-    void paypal_cannot_be_configured_to_trust_webhooks_without_verifying_by_lookup() {
+    void rejects_configuration_that_treats_webhooks_as_proof_of_a_refund() {
         ProviderContract trusting =
                 paypal.contract().with(new ProviderContract.Capabilities(true, true, Map.of(), true));
 
@@ -35,7 +35,7 @@ class PayPalSettingsTest {
         "https://proxy.example, test, false",
         "http://127.0.0.1:9, live, false"
     })
-    void account_is_test_account_only_if_both_url_and_mode_say_test(String address, String mode, boolean isTest) {
+    void recognizes_a_test_account_only_if_both_url_and_mode_indicate_the_sandbox(String address, String mode, boolean isTest) {
         ProviderSettings settings = settings(address, mode, paypal.contract());
 
         assertThat(paypal.isTest(settings)).isEqualTo(isTest);

@@ -129,7 +129,7 @@ class PayPalTest {
         "422, REFUND_AMOUNT_EXCEEDED DUPLICATE_INVOICE_ID, unknown",
         "500, REFUND_AMOUNT_EXCEEDED, unknown"
     })
-    void classifies_error_responses_as_final_recoverable_or_unknown(int status, String issues, String expected) {
+    void error_code_determines_whether_a_failure_is_final(int status, String issues, String expected) {
         String body = "{\"name\":\"X\",\"details\":[{\"issue\":\"" + issues.replace(" ", "\"},{\"issue\":\"") + "\"}]}";
 
         ProviderResult result = PayPalResponses.sendResult(send, new Replied(status, Map.of(), body));
@@ -143,7 +143,7 @@ class PayPalTest {
     }
 
     @Test
-    void lookup_is_inconclusive_after_dashboard_refund_or_missing_order() {
+    void lookup_is_inconclusive_if_it_cannot_rule_out_that_our_refund_exists() {
         assertThat(lookUp()).isInstanceOf(NotFound.class);
 
         paypal.refundInDashboard(CAPTURE, 1_000);
@@ -182,7 +182,7 @@ class PayPalTest {
         "INQUIRY, NONE, 20.00, WON, UNEXPLAINED",
         "CHARGEBACK, NONE, 20.00, LOST, EXPLAINED"
     })
-    void refund_that_settles_dispute_is_not_also_counted_as_chargeback(
+    void refund_that_settles_a_dispute_is_not_counted_twice(
             String stage, String reason, String refunded, Dispute.Status status, RefundCoverage verdict)
             throws IOException {
         String dispute = """
@@ -232,7 +232,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESOLVED_WITH_PAYOUT", "NONE", "SOMETHING_NEW"})
-    void payment_is_reported_unverified_if_dispute_outcome_is_unclear(String outcome) {
+    void refunded_total_is_not_trusted_if_the_outcome_of_a_dispute_is_unclear(String outcome) {
         paypal.dispute(CAPTURE, outcome);
 
         assertThat(shown().coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
@@ -268,7 +268,7 @@ class PayPalTest {
     }
 
     @Test
-    void webhook_certificate_needs_no_chain_but_must_have_expected_name() throws IOException {
+    void rejects_webhook_whose_certificate_was_issued_for_the_wrong_host() throws IOException {
         paypal.refundInDashboard(CAPTURE, 1_000);
         assertThat(hear(Map.of())).hasOnlyElementsOfType(Authentic.class);
 
@@ -314,7 +314,7 @@ class PayPalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"id\":\"R1\",\"sale_id\"", "\"id\""})
-    void webhook_for_reversed_sale_causes_payment_to_be_fetched(String field) {
+    void webhook_about_a_reversed_payment_triggers_a_payment_lookup(String field) {
         String event = "{\"event_type\":\"PAYMENT.SALE.REVERSED\",\"resource\":{%s:\"%s\"}}".formatted(field, CAPTURE);
 
         assertThat(account.readWebhook(paypal.signedWebhook(event).headers(), event))
@@ -325,7 +325,7 @@ class PayPalTest {
     /** The payment has three refunds, R…0 to R…2. Each one's total leaves out the later ones. */
     @ParameterizedTest
     @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
-    void payment_without_order_is_verified_only_if_known_refunds_match_total(String known, RefundCoverage verdict) {
+    void refunds_of_a_subscription_payment_must_add_up_to_the_total_that_paypal_reports(String known, RefundCoverage verdict) {
         paypal.captureSubscriptionPayment(CAPTURE, 10_000, "EUR");
         List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundInDashboard(CAPTURE, minor));
 
@@ -333,7 +333,7 @@ class PayPalTest {
     }
 
     @Test
-    void refund_list_is_marked_incomplete_if_paypal_order_omits_refunds() throws IOException {
+    void refund_list_is_marked_incomplete_if_paypal_omits_some_refunds() throws IOException {
         String capture = """
             {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"100.00"},\
             "supplementary_data":{"related_ids":{"order_id":"O1"}}}""".formatted(CAPTURE);

@@ -170,7 +170,7 @@ class RecordingsTest {
 
     /** Each message is played with its seller. The fake then gets the same direct charges, and the adapter must read the same there. */
     @Test
-    void adapter_reads_recorded_stripe_direct_charges() throws IOException, PaymentReadException {
+    void adapter_reads_recorded_stripe_responses_for_seller_accounts() throws IOException, PaymentReadException {
         try (var playback = new Playback(new StripeProvider())) {
             TestAccount account = playback.account(Map.of());
             List<Path> files = new ArrayList<>(files(

@@ -47,7 +47,7 @@ class DestinationChargeTest {
         "pi_plain, true, false, false, false",
         "pi_plain, true, true, false, false"
     })
-    void refund_reverses_transfer_or_fee_only_if_charge_has_one(
+    void refund_reclaims_the_seller_payout_and_the_platform_fee_only_where_they_exist(
             String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
         TestAccount account = account(transfer, fee);
         SendRequest send = account.newSendRequest(payment, TEN);
@@ -65,7 +65,7 @@ class DestinationChargeTest {
     }
 
     @Test
-    void error_lists_stripe_connect_settings_that_are_missing() {
+    void error_message_lists_the_missing_settings_for_stripe_connect() {
         TestAccount account = account("", "");
 
         assertThat(((PaymentRead.Described) account.readPayment("pi_fee", TEN)).unsupportedReason())
@@ -79,7 +79,7 @@ class DestinationChargeTest {
 
     @ParameterizedTest
     @CsvSource({"true, ''", "'', no", "yes, true"})
-    void transfer_reversal_and_fee_refund_settings_must_both_be_valid_booleans(String transfer, String fee) {
+    void rejects_invalid_settings_for_stripe_connect(String transfer, String fee) {
         assertThat(new StripeProvider().validate(account(transfer, fee).settings()))
                 .singleElement()
                 .asString()

@@ -46,7 +46,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void refunds_and_lookups_are_made_on_sellers_connected_account() throws Exception {
+    void refunds_and_lookups_use_the_stripe_account_of_the_seller() throws Exception {
         SendRequest send = rendered(account, "pi_fee", SELLER);
 
         var paid = (Succeeded) gateway.send(send).outcome();
@@ -76,7 +76,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void request_stored_for_one_seller_account_is_invalid_for_another() {
+    void stored_request_cannot_be_reused_for_a_different_seller() {
         SendRequest right = rendered(account, "pi_fee", SELLER);
         SendRequest wrong = copy(right, "acct_other", null, null);
         gateway.send(copy(wrong, "acct_other", null, gateway.render(wrong)));
@@ -97,7 +97,7 @@ class DirectChargeTest {
         "pi_fee, true, false, false",
         "pi_nofee, '', true, false"
     })
-    void refunds_application_fee_only_if_configured_and_present(
+    void platform_fee_is_refunded_only_if_configured(
             String payment, String transfer, String fee, boolean feeRefunded) {
         TestAccount platform = account(transfer, fee);
         var read = (PaymentRead.Described)

@@ -41,7 +41,7 @@ class StripeAmountsTest {
     }
 
     @Test
-    void amount_that_does_not_fit_currency_is_rejected_instead_of_rounded() {
+    void amount_with_too_many_decimals_is_rejected_instead_of_rounded() {
         assertThatIllegalArgumentException().isThrownBy(() -> StripeAmounts.toWire(new Money(50_050, "MGA")));
         assertThat(StripeAmounts.fromWire(279_050, "isk")).isNull();
         assertThat(StripeAmounts.fromWire(100, "no currency")).isNull();

@@ -53,7 +53,7 @@ class StripeGatewayTest {
             + PROVIDER_KEY + "&payment_intent=pi_1";
 
     @Test
-    void refund_request_includes_api_version_payment_amount_and_keys() {
+    void refund_request_contains_the_expected_parameters() {
         String request = gateway(UNREACHABLE).render(sendRequest(null));
 
         assertThat(request).startsWith("Stripe-Version: " + Stripe.API_VERSION + "\n\n");
@@ -107,7 +107,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void does_not_retry_even_when_stripe_should_retry_header_is_true() throws IOException {
+    void does_not_retry_even_when_stripe_suggests_a_retry() throws IOException {
         for (int status : List.of(409, 429, 500, 503)) {
             assertThat(requestsOf(answering(status, error("api_error", "x", ""), "Stripe-Should-Retry: true")))
                     .hasSize(2);
@@ -208,7 +208,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void call_timeout_is_long_enough_for_five_slow_requests() {
+    void overall_timeout_is_long_enough_for_five_slow_http_requests() {
         var contract = gateway(UNREACHABLE).contract();
 
         assertThat(contract.longestCallTimeout())
@@ -217,7 +217,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void stored_request_is_invalid_if_anything_but_api_version_changed() {
+    void detects_that_a_stored_request_was_tampered_with() {
         ProviderGateway stripe = gateway(UNREACHABLE);
         String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
 
@@ -246,7 +246,7 @@ class StripeGatewayTest {
     }
 
     @Test
-    void lookup_reports_not_found_only_for_stripes_resource_missing_error() throws IOException {
+    void refund_counts_as_not_found_only_if_stripe_explicitly_says_so() throws IOException {
         try (RawServer server = new RawServer(
                 answering(200, refund("requires_action")),
                 answering(200, refund("succeeded")),

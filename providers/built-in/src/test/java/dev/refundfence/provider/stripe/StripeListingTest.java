@@ -38,7 +38,7 @@ class StripeListingTest {
     }
 
     @Test
-    void lookup_finds_our_refund_by_key_and_stores_no_other_refunds() {
+    void lookup_picks_our_refund_out_of_a_list_of_refunds() {
         ProviderResult found = read(page(true, ANOTHERS), page(false, BY_HAND, OURS));
 
         assertThat(found.outcome()).isEqualTo(new Succeeded("re_1"));
@@ -52,7 +52,7 @@ class StripeListingTest {
     }
 
     @Test
-    void earlier_dashboard_refund_is_not_mistaken_for_our_refund() {
+    void dashboard_refund_made_before_our_request_is_not_mistaken_for_our_refund() {
         assertThat(read(page(false, BY_HAND.replace("1700000000", "1699990000")))
                         .outcome())
                 .isInstanceOf(NotFound.class);
@@ -60,7 +60,7 @@ class StripeListingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1699990000\"", "-1", "1e300", "99999999999999999999", "253402300800", "null"})
-    void lookup_is_ambiguous_if_equal_refund_has_invalid_creation_time(String created) {
+    void lookup_is_inconclusive_if_a_similar_refund_has_an_invalid_timestamp(String created) {
         assertThat(read(page(false, BY_HAND.replace("1700000000", created))).outcome())
                 .isEqualTo(new Ambiguous(List.of("re_3")));
     }
@@ -93,7 +93,7 @@ class StripeListingTest {
     }
 
     @Test
-    void refund_list_without_has_more_field_counts_as_incomplete() {
+    void refund_list_counts_as_incomplete_unless_stripe_says_there_are_no_more_pages() {
         assertThat(read("{\"object\":\"list\",\"data\":[" + ANOTHERS + "]}").outcome())
                 .isEqualTo(new Unknown("list_too_long"));
     }

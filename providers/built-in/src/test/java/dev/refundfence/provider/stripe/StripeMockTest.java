@@ -76,7 +76,7 @@ class StripeMockTest {
     }
 
     @Test
-    void finds_and_refunds_charge_without_payment_intent() throws Exception {
+    void can_refund_a_legacy_charge_that_has_no_payment_intent() throws Exception {
         SendRequest send = sendRequest("ch_1", new Money(1500, "USD"), null);
 
         assertThat(gateway.findPayment("ch_1").providerPaymentId()).isEqualTo("ch_1");

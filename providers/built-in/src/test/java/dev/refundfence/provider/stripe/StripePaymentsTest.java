@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StripePaymentsTest extends ScriptedPayment {
 
     @Test
-    void charge_created_by_transfer_from_platform_is_reported_as_not_refundable() {
+    void money_transferred_from_a_platform_to_a_seller_is_not_refundable() {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"succeeded","source_transfer":"tr_1","currency":"eur",\
             "amount":9000,"amount_captured":9000,"amount_refunded":0,"disputed":false}""";
@@ -48,7 +48,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "succeeded, false, true, ENDED, 0",
         "succeeded, true, false, DONE, 9000"
     })
-    void charge_status_determines_whether_capture_is_awaited_done_or_abandoned(
+    void reports_whether_a_payment_has_been_captured(
             String status, boolean captured, boolean refunded, Capture capture, long minor) throws Exception {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"%s","captured":%s,"refunded":%s,"amount":9000,\
@@ -64,7 +64,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void dashboard_refund_is_found_even_when_refunded_total_matches_ours() {
+    void dashboard_refund_is_found_even_if_the_refunded_total_looks_correct() {
         assertThat(read(500, intent(9000, 500, false), page(false, byHand("500")))
                         .refunds())
                 .hasSize(1);
@@ -73,7 +73,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"0, false", "500, true", "500, false"})
-    void refund_list_is_marked_incomplete_if_refunded_total_grows_while_listing(long known, boolean oursCameBack) {
+    void refund_list_is_marked_incomplete_if_a_refund_is_added_while_it_is_being_read(long known, boolean oursCameBack) {
         String list = oursCameBack
                 ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))
                 : page(false, byHand("500"));
@@ -86,7 +86,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 1"})
-    void refund_list_is_marked_incomplete_if_refund_fails_while_listing(boolean newOneIsListed, int reported) {
+    void refund_list_is_marked_incomplete_if_a_refund_fails_while_it_is_being_read(boolean newOneIsListed, int reported) {
         String intent = intent(9000, 500, false);
         String cameBack = byHand("500").replace("succeeded", "failed");
         String later = newOneIsListed ? page(false, byHand("300"), cameBack) : page(false, cameBack);
@@ -118,7 +118,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void truncated_refund_list_is_accepted_if_stripes_refunded_total_matches_ours() {
+    void truncated_refund_list_is_accepted_if_the_refunded_total_matches_our_records() {
         String[] responses = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
 
         assertThat(shown(read(900, responses)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
@@ -133,7 +133,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refunds_are_listed_if_stripe_shows_nothing_refunded_despite_our_refund() {
+    void detects_that_our_refund_failed_when_stripe_shows_nothing_refunded() {
         String intent = intent(9000, 0, false);
 
         assertThat(read(1500, intent, page(false, StripeSends.failed("declined")))
@@ -144,7 +144,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void disputes_and_refunds_are_listed_even_if_payment_currency_differs() {
+    void disputes_and_refunds_are_found_even_if_the_payment_has_an_unexpected_currency() {
         String dispute = "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\",\"status\":\"lost\"}";
 
         PaymentResult result = read(
@@ -159,7 +159,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void payment_intent_without_charge_has_zero_captured_amount() {
+    void captured_amount_is_zero_if_the_customer_has_not_paid() {
         String unpaid = "{\"id\":\"pi_1\",\"amount_received\":0,\"currency\":\"eur\",\"latest_charge\":null}";
 
         assertThat(shown(read(0, unpaid)).captured()).isEqualTo(new Money(0, "EUR"));
@@ -175,7 +175,7 @@ class StripePaymentsTest extends ScriptedPayment {
             10000 | 2000  | 1000 1000   | EXPLAINED   | 1000
             10000 | 1300  | 1000 300    | EXPLAINED   | 1000 300
             """)
-    void uncaptured_remainder_of_partial_capture_is_not_listed_as_refund(
+    void uncaptured_part_of_a_payment_is_not_mistaken_for_a_refund(
             long authorised, long refunded, String listed, RefundCoverage verdict, String reported) {
         String[] refunds =
                 Stream.of(listed.split(" ")).map(StripePaymentsTest::byHand).toArray(String[]::new);
@@ -193,7 +193,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void payment_is_reported_unverified_if_uncaptured_amount_equals_our_refund() {
+    void refunded_total_is_not_trusted_if_our_refund_equals_the_uncaptured_amount() {
         long amount = StripeSends.sendRequest(null).amount().minor();
 
         PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
@@ -209,7 +209,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "'', EXPLAINED, 1, SUCCEEDED",
         ", EXPLAINED, 1, SUCCEEDED"
     })
-    void balance_transaction_distinguishes_real_refund_from_uncaptured_remainder(
+    void uses_the_transaction_category_to_tell_refunds_from_uncaptured_amounts(
             String category, RefundCoverage verdict, int reported, Status status) {
         String refund = "{\"balance_transaction\":\"txn_1\"," + byHand("1500").substring(1);
         String transaction = category == null ? null : "{\"reporting_category\":\"" + category + "\"}";
@@ -233,7 +233,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void outcome_is_unknown_if_stripe_fails_while_checking_partial_capture() {
+    void outcome_is_unknown_if_any_request_of_a_lookup_fails() {
         String rest = "{\"balance_transaction\":\"txn_1\"," + byHand("1000").substring(1);
         String intent = intent(10000, 1000, false);
         List<String> bodies = List.of(rest, intent, page(false, rest));
@@ -261,7 +261,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refund_lookup_requests_check_of_payment_if_it_is_disputed() {
+    void payment_is_rechecked_if_a_refund_lookup_reveals_a_dispute() {
         ProviderResult result =
                 StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(9000, 5, true)));
 
@@ -270,7 +270,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void stripe_refund_is_treated_as_real_unless_it_clearly_releases_uncaptured_funds() {
+    void refund_is_not_mistaken_for_the_uncaptured_part_of_a_payment() {
         String rest = byHand("1000");
         String intent = intent(10000, 1005, false);
         String pending = rest.replace("succeeded", "pending");
@@ -288,7 +288,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void lookup_after_lost_response_ignores_uncaptured_remainder_of_partial_capture() {
+    void lookup_after_a_lost_response_ignores_the_uncaptured_part_of_the_payment() {
         String list = page(false, byHand("5"), byHand("16000"));
 
         assertThat(lookedUp(list, intent(25000, 16005, false))).containsExactly("re_5");
@@ -305,7 +305,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refunds_listed_while_fetching_payment_do_not_trigger_another_fetch() {
+    void payment_lookup_does_not_trigger_another_payment_lookup() {
         String failed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
@@ -317,7 +317,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refunds_are_listed_if_refunded_total_equals_uncaptured_amount() {
+    void failed_refund_is_found_even_if_it_equals_the_uncaptured_amount() {
         PaymentResult result =
                 read(1500, intent(10500, 1500, false), page(false, StripeSends.failed("lost_card"), byHand("1500")));
 
@@ -325,7 +325,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refund_equal_to_uncaptured_amount_blocks_manual_payout_but_not_stripe_refund() {
+    void manual_payout_is_blocked_if_an_uncaptured_amount_might_really_be_a_refund() {
         String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
         var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
 

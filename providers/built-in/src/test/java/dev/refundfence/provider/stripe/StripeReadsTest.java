@@ -28,7 +28,7 @@ class StripeReadsTest extends ScriptedPayment {
     }
 
     @Test
-    void payment_lookup_is_inconclusive_if_disputed_charge_lists_no_dispute() {
+    void payment_lookup_is_inconclusive_if_stripe_reports_a_dispute_but_does_not_list_it() {
         assertThat(notSent(read(0, intent(9000, 0, true), page(false))).reason())
                 .isEqualTo(StopReason.UNREACHABLE);
     }

@@ -42,7 +42,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void maps_stripe_refund_status_to_succeeded_pending_failed_or_unknown() {
+    void translates_each_stripe_refund_status_to_an_outcome() {
         assertThat(sent(200, refund("succeeded"))).isEqualTo(new Succeeded("re_1"));
         assertThat(sent(200, refund("pending"))).isEqualTo(new Pending("re_1", "pending"));
         assertThat(sent(200, refund("requires_action")))
@@ -55,7 +55,7 @@ class StripeResponsesTest {
     }
 
     @Test
-    void refund_awaiting_bank_details_shows_deadline_without_personal_data() {
+    void customer_email_address_is_omitted_from_a_pending_refund_result() {
         String body = refund("requires_action").replace("\"created\"", """
             "next_action":{"type":"display_details","display_details":{"expires_at":1800000000,\
             "email_sent":{"email_sent_to":"private@example.org"}}},"created"\
@@ -82,7 +82,7 @@ class StripeResponsesTest {
         "400, charge_not_refundable, No., false",
         "503, charge_already_refunded, No., false"
     })
-    void already_refunded_or_disputed_decline_triggers_check_of_payment(
+    void payment_is_rechecked_if_stripe_says_it_is_already_refunded_or_disputed(
             int status, String code, String message, boolean hint) {
         String body = error("invalid_request_error", code, "").replace("private", message);
 
@@ -110,7 +110,7 @@ class StripeResponsesTest {
         "canceled, failure_reason, insufficient_funds, DECLINE_UNCLEAR",
         "failed, failure_reason, insufficient_funds, INSUFFICIENT_BALANCE"
     })
-    void failed_refund_waits_for_top_up_only_if_funds_were_insufficient(
+    void refund_that_failed_for_insufficient_funds_is_flagged_for_review(
             String status, String field, String code, ReviewReason review) {
         assertThat(sent(
                         200,
@@ -122,7 +122,7 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"object", "id", "amount"})
-    void parse_error_names_invalid_field_without_revealing_its_value(String field) {
+    void parse_error_identifies_the_invalid_field_without_revealing_its_value(String field) {
         assertThat(sent(
                         200,
                         Json.parse(refund("pending")).with(field, "Ann Miller").toJson()))
@@ -281,7 +281,7 @@ class StripeResponsesTest {
         "400, param, amount, amount_declined, DECLINE_UNCLEAR",
         "400, code, charge_not_captured, charge_not_captured, NOT_CAPTURED"
     })
-    void decline_reason_is_derived_from_stripes_error_code_or_message(
+    void reason_for_a_decline_is_derived_from_the_error_response(
             int status, String field, String value, String code, ReviewReason review) {
         String body = "{\"error\":{\"type\":\"invalid_request_error\",\"" + field + "\":\"" + value + "\"}}";
         assertThat(sent(status, body)).isEqualTo(new Declined(code, review, false));
@@ -290,7 +290,7 @@ class StripeResponsesTest {
 
     @ParameterizedTest
     @CsvSource({"charge_disputed", "refund_disputed_payment"})
-    void refund_declined_because_of_dispute_is_not_failed_permanently(String code) {
+    void decline_caused_by_a_dispute_is_not_final(String code) {
         assertThat(sent(400, error("invalid_request_error", code, "charge")))
                 .isEqualTo(new Declined(code, ReviewReason.PAYMENT_DISPUTED, false));
     }

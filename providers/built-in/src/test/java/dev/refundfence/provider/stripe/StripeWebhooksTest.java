@@ -105,7 +105,7 @@ class StripeWebhooksTest {
         "v1.charge.dispute.closed, dp_1, true",
         "v1.refund.failed, re_1, false"
     })
-    void thin_event_without_refund_id_is_stored_with_its_full_body(String type, String object, boolean isStoredWhole) {
+    void webhook_without_a_refund_id_is_stored_in_full(String type, String object, boolean isStoredWhole) {
         String thin = "{\"id\":\"evt_1\",\"type\":\"%s\",\"related_object\":{\"id\":\"%s\"}}".formatted(type, object);
 
         assertThat(event(thin).response().payload().equals(thin)).isEqualTo(isStoredWhole);
@@ -137,7 +137,7 @@ class StripeWebhooksTest {
             "livemode":true,"account":"acct_seller"  | OfOtherAccount | OfOtherAccount
             "livemode":true                          | OfOtherAccount | OfOtherAccount
             """)
-    void detects_webhook_for_connected_account_or_different_live_mode(
+    void detects_that_a_webhook_belongs_to_a_different_stripe_account(
             String fields, String ofRefund, String ofDispute) {
         assertThat(List.of(
                         body("refund.created", refund("succeeded")),
@@ -148,7 +148,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void charge_refunded_webhook_yields_id_of_newest_refund() {
+    void refund_id_is_extracted_from_a_webhook_about_a_refunded_charge() {
         String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
 
         assertThat(event(body("charge.refunded", charge)).refundRef().providerRefundId())
@@ -174,7 +174,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void webhook_with_refunded_total_or_dispute_triggers_check_of_payment() {
+    void payment_is_rechecked_if_a_webhook_reports_it_as_refunded_or_disputed() {
         String disputed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(List.of(
@@ -187,7 +187,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void unreadable_dispute_webhook_still_triggers_check_of_payment() {
+    void payment_is_rechecked_even_if_the_webhook_about_its_dispute_is_incomplete() {
         String withoutId = "{\"payment_intent\":\"pi_1\",\"charge\":\"ch_1\"}";
 
         assertThat(StripeEvents.read("acct_1/test", body("charge.dispute.created", withoutId)))
@@ -240,7 +240,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void unparseable_webhook_is_stored_with_callers_metadata_removed() {
+    void customer_data_is_removed_before_an_unparseable_webhook_is_stored() {
         String refund = "{\"novel\":1,\"metadata\":{\"guest\":\"Miller\",\"provider_key\":\"ours\"}}";
 
         assertThat(event(body("refund.updated", refund)).response().payload())
@@ -283,7 +283,7 @@ class StripeWebhooksTest {
         "warning_under_review,,",
         "warning_closed,,"
     })
-    void dispute_webhooks_are_parsed_but_inquiry_webhooks_are_ignored(String word, String kind, Dispute.Status status) {
+    void bank_inquiry_is_not_treated_as_a_dispute(String word, String kind, Dispute.Status status) {
         String event = """
                 {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
                 "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}
@@ -312,7 +312,7 @@ class StripeWebhooksTest {
         "-5000 5000 -5000 2000,3000",
         "-5500 5500 -5400,5000"
     })
-    void amount_of_lost_dispute_excludes_funds_that_stripe_reinstated(String moves, long lost) {
+    void amount_lost_in_a_dispute_excludes_money_that_stripe_gave_back_to_us(String moves, long lost) {
         String dispute = """
                 {"id":"dp_1","charge":"ch_1","status":"lost","currency":"eur","amount":5000,
                 "balance_transactions":[{"amount":%s}]}""".formatted(moves.replace(" ", "},{\"amount\":"));

@@ -54,7 +54,7 @@ class ProviderSuiteTest {
     }
 
     @Test
-    void conformance_suite_fails_adapter_that_ignores_refund_amount() {
+    void suite_detects_an_adapter_that_ignores_the_refund_amount() {
         assertThat(new Toy(ProviderContract.NO_GUARANTEES, false).keeps_its_contract())
                 .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
                 .map(DynamicTest::getDisplayName)
@@ -62,7 +62,7 @@ class ProviderSuiteTest {
     }
 
     @Test
-    void conformance_suite_fails_adapter_that_falsely_claims_to_fetch_payments() {
+    void suite_detects_an_adapter_that_lacks_a_feature_it_declares() {
         assertThat(new Toy(ProviderContract.NO_GUARANTEES.with(new Capabilities(false, true, Map.of(), true)), true)
                         .keeps_its_contract())
                 .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
