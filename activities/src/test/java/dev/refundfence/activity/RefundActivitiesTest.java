@@ -84,7 +84,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void claiming_refund_returns_link_to_its_page_for_support_staff() {
+    void claim_result_includes_a_link_to_the_refund_on_the_desk() {
         var accepted = (IntakeResult.Accepted)
                 activities.accept(RefundRequest.of("shop", "r-1", store.payment(), 1500, "EUR"));
 
@@ -185,7 +185,7 @@ class RefundActivitiesTest {
     }
 
     @Test
-    void missing_refund_is_not_reported_as_cancelled() {
+    void cancelling_a_nonexistent_refund_does_not_report_success() {
         assertThat(activities.cancel(new RefundKey(StoreFixture.SHOP, new OperationKey("lost"))))
                 .isEqualTo(CancelResult.TOO_LATE);
     }

@@ -88,7 +88,7 @@ class WorkflowRequestsTest {
     }
 
     @Test
-    void fields_are_validated_before_the_signature() {
+    void request_body_is_validated_before_the_signature_is_checked() {
         RefundRequest invalid = RefundRequest.of("shop", key, payment, 1500, "euro");
 
         assertRejected(requiringSignatures.accept(invalid), RejectionCode.BODY_INVALID, "currency");

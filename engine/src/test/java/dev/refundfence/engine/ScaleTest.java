@@ -246,7 +246,7 @@ class ScaleTest {
     }
 
     @Test
-    void unmatched_webhook_is_listed_despite_thousands_of_dismissed_ones() {
+    void webhook_that_needs_review_is_found_among_thousands_of_dismissed_webhooks() {
         store.asOwner("DELETE FROM dismissed_orphans WHERE observation_id ="
                 + " (SELECT id FROM provider_observations WHERE dedup_key = 'succeeded-b-999')");
 

@@ -163,7 +163,7 @@ class StartTest {
     @Test
     @Tag("long")
     @Tag("ledger")
-    void verify_command_exits_with_3_on_empty_schema() {
+    void verify_command_exits_with_3_if_the_database_has_no_tables() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThat(verify(schema)).contains("has no ledger tables").endsWith("exit 3\n");
         assertThat(verify(schema)).endsWith("exit 3\n");

@@ -56,7 +56,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void parses_columns_with_provider_specific_fields() throws IOException {
+    void csv_columns_can_specify_extra_parameters_to_send_to_the_provider() throws IOException {
         List<BatchLine.Request> lines = requests("""
                 operation_key,payment_id,amount,currency,provider_fields.reverse_transfer,provider_fields.store
                 a,p,1,EUR,FALSE,
@@ -108,7 +108,7 @@ class BatchFileParserTest {
     }
 
     @Test
-    void row_without_an_amount_is_skipped_if_it_repeats_an_operation_key() throws IOException {
+    void duplicate_row_without_an_amount_is_skipped() throws IOException {
         List<BatchLine> lines = read(utf8(HEADER + "k,p,90,EUR\nk,p,,\nk,,,\nl,q,,\n"));
 
         assertThat(lines)

@@ -137,7 +137,7 @@ class ExcelFileTest {
     }
 
     @Test
-    void upload_times_out_if_another_workbook_is_still_being_parsed() throws IOException {
+    void only_one_excel_file_is_parsed_at_a_time() throws IOException {
         try (var upload = new UploadedFile()) {
             upload.receive(new ByteArrayInputStream(new Workbook(HEADER, GOOD).bytes()), 1 << 20);
             List<Throwable> meanwhile = new ArrayList<>();

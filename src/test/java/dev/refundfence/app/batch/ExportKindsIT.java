@@ -160,7 +160,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void warning_about_an_excessive_refund_is_repeated_when_the_batch_is_uploaded_again()
+    void refunding_more_than_the_uploaded_file_shows_needs_confirmation()
             throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
         ShopBatch export = ShopBatch.upload(

@@ -49,7 +49,7 @@ class ExportTest {
     }
 
     @Test
-    void parsing_export_adds_no_metadata_to_refunds() throws IOException {
+    void refunds_created_from_an_exported_csv_file_have_no_metadata() throws IOException {
         var line = (BatchLine.Parsed)
                 Exports.parse("id\nch_1\n".getBytes(UTF_8), ALL).getFirst();
 
@@ -77,7 +77,7 @@ class ExportTest {
     }
 
     @Test
-    void unmapped_columns_are_ignored() throws IOException {
+    void invalid_text_in_an_unused_column_is_ignored() throws IOException {
         byte[] file = ("id,Name,Note,Status\nch_1,Zo\u00eb," + "x".repeat(9_000) + ",Failed\n").getBytes(ISO_8859_1);
 
         assertThat(Exports.parse(file, ALL).getFirst().cells())
@@ -88,7 +88,7 @@ class ExportTest {
     }
 
     @Test
-    void rows_that_specify_their_own_amounts_need_distinct_operation_keys() throws IOException {
+    void duplicate_rows_are_not_allowed_when_refund_amounts_come_from_the_file() throws IOException {
         byte[] file = "id,Amount,Currency\nch_1,45.00,eur\n".getBytes(UTF_8);
         String result = "operation_key,payment_id,amount,currency,code\nk,p,45.00,EUR,key_repeated\nl,p,45.00,EUR,\n";
 
@@ -113,7 +113,7 @@ class ExportTest {
     }
 
     @Test
-    void rows_for_one_payment_become_one_refund_unless_they_are_for_different_items() throws IOException {
+    void one_payment_can_get_a_separate_refund_for_each_purchased_item() throws IOException {
         byte[] tickets = "id,Ticket\nch_1,ann@example.com\nch_1,bob@example.com\n".getBytes(UTF_8);
         String each = STRIPE + "&amount=20.00&currency=EUR";
 
@@ -264,7 +264,7 @@ class ExportTest {
     }
 
     @Test
-    void facts_from_the_original_export_are_preserved_in_the_result_file() throws IOException {
+    void result_file_of_a_batch_keeps_the_payment_details_from_the_uploaded_file() throws IOException {
         byte[] file =
                 "id,Ticket,Amount,Currency,Status\nch_1,1,45.00,eur,Paid\nch_1,2,45.00,eur,Refunded\n".getBytes(UTF_8);
         String tickets = STRIPE + "&amount=20&currency=EUR&item_column=Ticket&customer_column=Ticket";

@@ -47,7 +47,7 @@ class GatewayOutageIT {
     private BatchScene scene;
 
     @Test
-    void provider_outage_requires_manual_review_for_mollie_but_not_for_stripe() throws Exception {
+    void refunds_interrupted_by_an_outage_need_review_with_mollie_but_not_with_stripe() throws Exception {
         try (FakeProvider stripeFake = new FakeStripe();
                 FakeProvider mollieFake = new FakeMollie();
                 BatchScene started = new BatchScene(

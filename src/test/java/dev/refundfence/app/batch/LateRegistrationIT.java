@@ -40,7 +40,7 @@ class LateRegistrationIT {
     private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
 
     @Test
-    void caller_can_add_its_own_id_to_a_payment_that_was_imported_by_a_batch() throws IOException {
+    void shop_can_link_its_order_number_to_a_payment_that_a_batch_imported() throws IOException {
         SharedStack.STRIPE.capture("pi_late_1", 8_000, "eur");
         refundTwentyFromExport("ch_late_1");
 

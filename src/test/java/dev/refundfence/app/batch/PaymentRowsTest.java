@@ -49,7 +49,7 @@ class PaymentRowsTest {
     }
 
     @Test
-    void refund_amount_is_taken_from_capture_row_of_adyen_report() throws IOException {
+    void uses_the_captured_amount_in_an_adyen_report_as_the_refund_amount() throws IOException {
         List<String> rows =
                 List.of("P1,Authorised,EUR,60.00\n", "P1,SentForSettle,EUR,45.00\n", "P1,Settled,EUR,44.10\n");
 

@@ -83,7 +83,7 @@ class SubmitIT {
     }
 
     @Test
-    void huge_batch_creates_refunds_gradually_instead_of_upfront() throws Exception {
+    void huge_batch_does_not_create_all_its_refunds_at_once() throws Exception {
         // Without Temporal nothing is sent, and no worker competes for the machine.
         stack.temporal().close();
         NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 10_000));

@@ -53,7 +53,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void refund_is_flagged_as_duplicate_of_slightly_smaller_dashboard_refund(String provider)
+    void refund_needs_review_after_a_dashboard_refund_of_a_similar_amount(String provider)
             throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
@@ -120,7 +120,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void cancel_arriving_before_refund_request_prevents_refund(String provider) {
+    void refund_can_be_cancelled_even_before_its_request_arrives(String provider) {
         Purchase purchase = Purchase.at(provider);
 
         assertThat(purchase.cancel(REFUND).brief()).isEqualTo("200 cancelled");

@@ -208,7 +208,7 @@ class PaymentBalanceIT {
     }
 
     @Test
-    void payment_of_unknown_provider_account_is_not_registered() {
+    void cannot_register_a_payment_for_an_unknown_provider_account() {
         Response registration = scene("otheraccount", 5_000, "EUR").register("acct_seller17/test");
 
         System.out.println("otheraccount: registration " + registration.brief());

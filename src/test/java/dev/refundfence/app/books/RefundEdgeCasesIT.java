@@ -50,7 +50,7 @@ class RefundEdgeCasesIT {
     private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void resend_after_insufficient_funds_needs_approval_and_new_idempotency_key() {
+    void operator_can_resend_a_refund_that_was_declined_for_insufficient_funds() {
         STRIPE.rejectNext("pi_poor", NO_MONEY);
         refund("poor", "manual_review");
         assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
@@ -163,7 +163,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void workflow_fails_if_its_operation_key_is_no_longer_in_database() throws Exception {
+    void workflow_fails_if_it_cannot_find_its_refund_in_the_database() throws Exception {
         STRIPE.rejectNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
         owner().sql(
@@ -193,7 +193,7 @@ class RefundEdgeCasesIT {
     }
 
     @Test
-    void temporal_namespace_records_which_database_uses_it() {
+    void id_of_our_database_is_recorded_in_temporal() {
         assertThat(SHOP.temporal
                         .newUntypedWorkflowStub(TemporalServer.DATABASE_BINDING_WORKFLOW_ID)
                         .describe()

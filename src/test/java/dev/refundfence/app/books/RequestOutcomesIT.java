@@ -120,7 +120,7 @@ class RequestOutcomesIT {
     }
 
     @Test
-    void rejects_a_refund_request_that_lists_itself_as_a_past_refund() {
+    void new_refund_cannot_reuse_an_operation_key_from_the_imported_refund_history() {
         Purchase purchase = Purchase.at("adyen");
 
         Response answer = SHOP.post(

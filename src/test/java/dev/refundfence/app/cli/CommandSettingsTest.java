@@ -23,7 +23,7 @@ class CommandSettingsTest {
     @Test
     @Tag("service")
     @Tag("slow")
-    void migrate_and_verify_commands_read_yaml_and_secret_files() throws IOException {
+    void database_commands_read_their_settings_from_files() throws IOException {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         Path secrets = Files.createDirectory(folder.resolve("secrets"));
         Files.writeString(secrets.resolve("refunds.db.password"), schema.password() + "\n");

@@ -30,7 +30,7 @@ class SubmitTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"repeats", "none,repeats_line", "REPEATS_LINE"})
-    void confirming_an_unknown_kind_of_warning_is_a_usage_error(String kinds) {
+    void confirm_option_rejects_an_unknown_warning_name(String kinds) {
         assertThat(Commands.refunds("submit", "--confirm=" + kinds, "refunds.csv"))
                 .contains(
                         "--confirm has an unknown warning; the valid warnings are may_be_paid, refunded_in_file, repeats_line")

@@ -87,7 +87,7 @@ class ArchitectureTest {
             .importPackages(BASE);
 
     @Test
-    void domain_types_use_only_the_jdk_and_no_clock_or_io() {
+    void domain_types_do_not_depend_on_libraries_or_io_or_the_clock() {
         noClasses()
                 .that()
                 .resideInAnyPackage(BASE + ".core", BASE + ".refund", ENGINE + ".types", ENGINE + "..rules")

@@ -197,7 +197,7 @@ class LauncherTest {
     }
 
     @Test
-    void empty_approval_threshold_is_not_treated_as_unset(@TempDir Path home) throws Exception {
+    void approval_threshold_set_to_an_empty_string_is_passed_on_unchanged(@TempDir Path home) throws Exception {
         project(home, "echo \"[${REFUNDS_APPROVAL_ABOVE_EUR-unset}]\"");
 
         assertThat(in(home, "mvn", Map.of("REFUNDS_APPROVAL_ABOVE_EUR", ""))).endsWith("[]\nexit 0");
@@ -205,7 +205,7 @@ class LauncherTest {
 
     /** Apple's stub is first on the PATH, and reports the version of the newest JDK. Some shells also name it in JAVA_HOME. */
     @Test
-    void macos_java_stub_is_not_used_as_jdk(@TempDir Path home) throws Exception {
+    void uses_a_real_jdk_instead_of_the_placeholder_that_ships_with_macos(@TempDir Path home) throws Exception {
         project(home, "echo $JAVA_HOME");
         script(home.resolve("bin/javac"), "touch stub-ran; echo javac 99");
         Path jdk = newestJdk(home.resolve("Library/Java/JavaVirtualMachines/temurin.jdk/Contents/Home"));

@@ -166,7 +166,7 @@ class SendActivityIT {
 
     /** A slow claim has its id from an earlier workflow task, so the new run gets the same fence, and repeats the send. */
     @Test
-    void running_the_send_activity_again_after_a_reset_causes_no_duplicate_refund() {
+    void repeating_the_send_activity_after_a_workflow_reset_causes_no_duplicate_refund() {
         Refund refund = held.requestWithSlowClaimAndHold(Moment.BEFORE_REQUEST);
         double before = repeatedSends();
 
@@ -182,7 +182,7 @@ class SendActivityIT {
     }
 
     @Test
-    void unpausing_send_activity_in_temporal_does_not_pay_twice() {
+    void resuming_a_paused_send_activity_causes_no_duplicate_refund() {
         Refund refund = held.requestAndHold(Moment.RESPONSE_RECEIVED);
         double before = repeatedSends();
         pauseAndFailSend(refund);

@@ -106,7 +106,7 @@ class ComposeIT {
     }
 
     @Test
-    void provider_configured_in_env_file_processes_refund() throws Exception {
+    void provider_can_be_configured_in_the_env_file() throws Exception {
         stripe.capture("pi_1", 2_000, "USD");
 
         asCaller(Guide.block("compose", "pi_…").replace("pi_…", "pi_1"));

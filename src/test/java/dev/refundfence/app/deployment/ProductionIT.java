@@ -179,7 +179,7 @@ class ProductionIT {
     }
 
     @Test
-    void trace_span_contains_route_template_instead_of_actual_path() {
+    void traces_do_not_reveal_payment_ids_from_urls() {
         String trace = "1bf7651916cd43dd8448eb211c80319c";
 
         IntakeClient.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
@@ -286,7 +286,7 @@ class ProductionIT {
     }
 
     @Test
-    void refund_cannot_be_approved_if_its_requester_has_lost_permission_to_request_it() {
+    void refund_cannot_be_approved_after_the_requester_loses_their_permissions() {
         issuer.accounts.put("cat", new Account("cat@shop.example", BOTH));
         issuer.accounts.put("dan", new Account("dan@shop.example", BOTH));
         String approval = ask("cat", "orphaned");

@@ -211,7 +211,7 @@ class BundlesTest {
     }
 
     @Test
-    void templates_escape_everything_except_our_own_html_messages() {
+    void templates_escape_html_in_untrusted_text() {
         assertThat(all("th:utext=\"([^\"]*)\"", TEMPLATES))
                 .allMatch(value -> value.matches("(?s)#\\{[a-z_.]+\\.html(\\(.*\\))?}"));
         assertThat(TEMPLATES).doesNotContain("[(");

@@ -242,7 +242,7 @@ class DeskIT {
     }
 
     @Test
-    void refund_closed_as_a_duplicate_needs_review_again_if_the_original_fails() {
+    void operators_are_alerted_if_a_dashboard_refund_that_replaced_our_refund_fails() {
         scene.refundedByHand("return-40212", AMOUNT);
         assertThat(ann.open(scene.page("refund", "return-40212"))
                         .assertAccessible()

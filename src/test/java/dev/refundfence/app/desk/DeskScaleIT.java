@@ -265,7 +265,7 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void daily_reconciliation_report_stays_small_after_forty_days() throws Exception {
+    void reconciliation_page_stays_small_when_the_database_is_large() throws Exception {
         for (int i = 0; i < TRIES; i++) {
             assertThat(slowPage("/desk/reconciliation/statement?id=1"))
                     .contains("differences are unresolved", "Different amount");

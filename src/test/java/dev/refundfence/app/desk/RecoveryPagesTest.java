@@ -88,7 +88,7 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void operator_must_admit_data_loss_if_the_database_is_missing_commits() {
+    void operator_cannot_end_recovery_mode_without_admitting_detected_data_loss() {
         setState("cause = 'commit_missing'");
 
         assertThat(desk.as("ann").open(PAGE).select("input[name=outcome]").eachAttr("value"))

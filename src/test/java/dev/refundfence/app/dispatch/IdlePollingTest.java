@@ -14,7 +14,7 @@ class IdlePollingTest {
     private final IdlePolling polling = new IdlePolling(INTERVAL, commits::get, nanos::get);
 
     @Test
-    void each_database_commit_triggers_one_poll_for_work() {
+    void idle_dispatcher_checks_for_work_again_after_a_database_commit() {
         assertThat(polling.tryToPoll()).as("the first poll").isTrue();
         assertThat(polling.tryToPoll()).isFalse();
 

@@ -102,7 +102,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void only_declined_refunds_are_resent_after_our_stripe_balance_is_topped_up() {
+    void topping_up_our_stripe_balance_resends_declined_refunds_but_not_pending_ones() {
         DeclineFixture rejected = unfunded("stripe", "rejected", 1_000);
         DeclineFixture failed = acceptedByStripe("failed");
         DeclineFixture queued = acceptedByStripe("pending");

@@ -29,7 +29,7 @@ class TimersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"BAD_GATEWAY", "TOO_MANY_REQUESTS"})
-    void workflow_retries_failed_provider_call_on_its_own_timer(Fault fault) {
+    void workflow_retries_a_failed_provider_call_without_needing_a_signal(Fault fault) {
         // The dispatcher rightly signals a run that a busy machine has delayed, so the test then tries another refund.
         Waits.await()
                 .untilAsserted(() -> assertThat(historyOfRefundWith(fault))

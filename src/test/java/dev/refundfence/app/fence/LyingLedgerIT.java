@@ -42,7 +42,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void refund_is_not_resent_if_the_provider_shows_an_unexplained_refunded_amount() {
+    void refund_is_not_resent_if_the_provider_has_refunded_more_than_we_can_account_for() {
         String key = "hidden";
         asked(key, "webhook_never", "answer_500 times=1", "hide");
         shop.await("the stop", key, () -> shop.rejectedCalls(key).contains("send refunds_unexplained"));

@@ -34,7 +34,7 @@ class BatchUploadTest {
     }
 
     @Test
-    void same_file_with_different_options_creates_new_batch() {
+    void uploading_a_file_again_with_different_options_creates_a_new_batch() {
         String path = "/v1/batches?name=" + name + "&payment_id_column=Order&currency=EUR";
         String export = "Order\n" + name + "\n";
 
@@ -82,7 +82,7 @@ class BatchUploadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"repeats\"", "\"may_be_paid\",\"\"", "null"})
-    void confirming_an_unknown_type_of_warning_is_rejected(String kinds) {
+    void request_to_start_a_batch_is_rejected_if_it_names_an_unknown_warning(String kinds) {
         String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
 
         Response response = shop.post(path + "/start", null, "{\"digest\":\"x\",\"confirm\":[" + kinds + "]}");

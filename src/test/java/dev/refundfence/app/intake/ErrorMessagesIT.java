@@ -133,7 +133,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void error_suggests_the_correct_payment_id_only_to_the_shop_that_owns_it() {
+    void error_suggests_the_correct_payment_id_but_hides_it_from_other_shops() {
         Purchase order = Purchase.unregisteredAt("stripe");
         register("order-own-id", "stripe", order.id(), "EUR");
         var other = new IntakeClient(STACK.applicationUrl(), "cases", SharedStack.SECRET + "cases");
@@ -192,7 +192,7 @@ class ErrorMessagesIT {
     }
 
     @Test
-    void error_identifies_wrong_url() {
+    void client_error_points_to_a_misconfigured_service_url() {
         var client = new HttpRefundClient(URI.create(API.url() + "/v1"), API.caller(), API.secret());
 
         assertThatThrownBy(() -> client.request(new NewRefund("lost", "order-1", new Money(1_500, "EUR"))))

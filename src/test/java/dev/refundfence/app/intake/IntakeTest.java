@@ -96,7 +96,7 @@ class IntakeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void repeating_a_request_cannot_change_its_bulk_flag(boolean bulk) {
+    void repeating_a_request_cannot_change_whether_it_is_a_bulk_refund(boolean bulk) {
         shop.pay(pay, 100);
         String body = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"bulk\":%s}";
 
@@ -180,7 +180,7 @@ class IntakeTest {
     }
 
     @Test
-    void rejects_a_lost_dispute_with_a_null_amount() {
+    void reporting_a_lost_dispute_fails_if_the_amount_is_null() {
         shop.pay(pay, 100);
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp-1\",\"lost_minor\":null}";
 
@@ -207,7 +207,7 @@ class IntakeTest {
     }
 
     @Test
-    void repeating_a_payment_registration_succeeds_after_the_provider_is_removed() {
+    void registering_a_payment_is_idempotent_even_if_its_provider_is_no_longer_configured() {
         shop.pay(pay, 100);
         fixture.sql
                 .sql("UPDATE payments SET provider = 'former' WHERE payment_id = ?")
@@ -364,7 +364,7 @@ class IntakeTest {
     }
 
     @Test
-    void refund_can_be_cancelled_before_it_is_requested() {
+    void cancellation_works_even_if_it_arrives_before_the_refund_request() {
         shop.pay(pay, 100);
         String cancel = "/v1/refunds/" + name + "/cancel";
 
@@ -468,7 +468,7 @@ class IntakeTest {
         "/v1/refunds, {, body_invalid",
         "/v1/refunds?a=1, {}, parameter_invalid"
     })
-    void replay_protection_also_covers_invalid_requests(String path, String body, String code) {
+    void replayed_request_is_detected_even_if_the_original_was_invalid(String path, String body, String code) {
         HttpRequest.Builder request =
                 shop.signed("POST", path, name, body).setHeader("Content-Type", "application/json");
 

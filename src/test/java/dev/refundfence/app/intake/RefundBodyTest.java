@@ -20,7 +20,7 @@ class RefundBodyTest {
     }
 
     @Test
-    void rejects_null_as_expected_refundable_balance() {
+    void expected_refundable_balance_must_not_be_null() {
         assertThatThrownBy(() -> read("seen_refundable_minor", "null"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("seen_refundable_minor must not be null: provide a whole number");

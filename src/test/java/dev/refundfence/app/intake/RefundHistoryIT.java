@@ -133,7 +133,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe", "paypal", "mollie"})
-    void operation_key_refunded_by_previous_system_is_not_paid_again(String provider) {
+    void refund_imported_from_a_legacy_system_is_not_paid_again(String provider) {
         Order order = Order.captured(provider, 10_000);
         String refundId = order.refundedDaysAgo(3, 3_000);
         assertThat(order.register(10_000, earlier(3_000, refundId, order.key("old")))
@@ -206,7 +206,7 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, true", "stripe, false", "adyen, true"})
-    void payment_captured_in_two_parts_can_be_refunded_from_both(String provider, boolean isRegisteredAgain) throws InterruptedException {
+    void capturing_more_of_a_payment_increases_its_refundable_balance(String provider, boolean isRegisteredAgain) throws InterruptedException {
         Order order = Order.captured(provider, 4_000);
         order.fake().captureFirstPart(order.id, 4_000, 10_000, "EUR");
         assertThat(order.register(4_000).status()).isEqualTo(201);
@@ -241,7 +241,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void caller_cannot_refund_another_callers_charge() {
+    void caller_cannot_refund_a_payment_that_belongs_to_another_caller() {
         Order order = Order.captured("stripe", 5_000);
         order.register(5_000);
 
@@ -283,7 +283,7 @@ class RefundHistoryIT {
     }
 
     @Test
-    void rejects_imported_refunds_that_differ_from_providers_records() {
+    void rejects_imported_refunds_that_do_not_match_what_the_provider_reports() {
         Order order = Order.captured("stripe", 10_000);
         String refundId = order.refundedDaysAgo(9, 3_000);
         String truth = earlier(3_000, refundId, order.key("a"));

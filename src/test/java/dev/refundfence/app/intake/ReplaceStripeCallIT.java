@@ -165,7 +165,7 @@ class ReplaceStripeCallIT {
         "confirm_succeeded, false, 1, succeeded",
         "confirm_succeeded, true,  1, succeeded"
     })
-    void shop_and_stripe_agree_after_a_possible_duplicate_is_reviewed(
+    void shop_records_the_same_refunds_as_stripe_after_a_possible_duplicate_is_reviewed(
             String resolution, boolean isShopsWebhookLate, int payouts, String state) throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();

@@ -64,7 +64,7 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void long_poll_returns_the_current_state_on_timeout_or_an_invalid_header() {
+    void long_polling_request_returns_the_unfinished_refund_when_it_times_out() {
         shop.pay(key, 100);
 
         assertThat(summary(request("wait=1"))).isEqualTo("201 ready  wait=1");

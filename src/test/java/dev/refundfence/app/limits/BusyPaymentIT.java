@@ -27,7 +27,7 @@ class BusyPaymentIT {
     private final IntakeClient http = new IntakeClient(stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
-    void locked_payment_does_not_block_cancelling_another_payments_refund() throws SQLException {
+    void lock_on_one_payment_does_not_block_cancelling_an_unrelated_refund() throws SQLException {
         try (Shop shop = Shop.at(stack, CALLER)) {
             shop.capture("pay-busy", 900, "TWD");
             shop.capture("pay-free", 900, "TWD");

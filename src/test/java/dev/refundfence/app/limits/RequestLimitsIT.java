@@ -141,7 +141,7 @@ class RequestLimitsIT {
     }
 
     @Test
-    void requests_from_an_ended_session_cannot_block_the_operator() {
+    void flood_of_requests_with_a_logged_out_cookie_cannot_lock_out_the_operator() {
         String ended = RawRequest.session(URL, ANN);
         RawRequest.submit(URL, "/desk/logout", ended, "");
         String current = RawRequest.session(URL, ANN);

@@ -50,7 +50,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void reports_open_refunds_by_state_and_oldest_age() {
+    void gauges_show_how_many_refunds_are_unfinished_and_the_age_of_the_oldest() {
         scene.change(scene.accepted(), "created_at = created_at - INTERVAL 10 MINUTE");
         scene.accepted();
         scene.change(scene.sending().jobId(), "created_at = created_at - INTERVAL 5 MINUTE");
@@ -147,7 +147,7 @@ class BacklogGaugesTest {
     }
 
     @Test
-    void gauges_report_problems_with_events_and_providers() {
+    void gauges_show_unmatched_webhooks_and_paused_providers() {
         scene.accepted();
         new EvidenceInbox(scene.transactions)
                 .store(

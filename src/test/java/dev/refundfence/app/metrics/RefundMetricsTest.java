@@ -86,7 +86,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void completing_a_refund_instead_of_retrying_it_is_not_counted_as_a_stale_write() {
+    void stale_write_counter_does_not_increase_when_a_retry_turns_out_to_be_unnecessary() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
 
@@ -111,7 +111,7 @@ class RefundMetricsTest {
     }
 
     @Test
-    void provider_messages_are_counted_by_whether_they_match_known_refund() {
+    void provider_messages_about_known_and_unknown_refunds_are_counted_separately() {
         Fence fence = scene.sending();
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
         scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));

@@ -67,7 +67,7 @@ class RunbookTest {
     }
 
     @Test
-    void every_type_of_payment_problem_has_an_alert() {
+    void every_reason_for_flagging_a_payment_has_a_monitoring_alert() {
         List<String> named = found(REASON, MetricNamesTest.read(MetricNamesTest.ALERTS)).stream()
                 .flatMap(either -> Stream.of(either.split("\\|")))
                 .toList();

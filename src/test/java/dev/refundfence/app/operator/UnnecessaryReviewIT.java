@@ -55,7 +55,7 @@ class UnnecessaryReviewIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void worker_stalling_before_send_does_not_make_refund_look_possibly_paid(String provider)
+    void unsent_refund_is_not_treated_as_sent_just_because_its_worker_stalled(String provider)
             throws InterruptedException {
         Purchase undisturbed = Purchase.at(provider);
         refundInDashboard(undisturbed);

@@ -93,7 +93,7 @@ class DataSentToProviderIT {
     }
 
     @Test
-    void refunding_stripe_destination_charge_reverses_transfer_to_seller() {
+    void refunding_a_stripe_marketplace_payment_takes_the_money_back_from_the_seller() {
         SharedStack.STRIPE.captureDestinationCharge("pi_seller", 10_000, "EUR", 500);
         register("stripe", "pi_seller");
 

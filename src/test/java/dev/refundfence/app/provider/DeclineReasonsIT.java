@@ -64,7 +64,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void manual_payout_is_offered_when_adyen_refund_period_expired() throws InterruptedException {
+    void desk_suggests_a_manual_payout_if_the_payment_is_too_old_for_adyen_to_refund() throws InterruptedException {
         String reason = "The maximum period for this operation has expired";
         DeclineFixture scene = rejectedByAdyen("late", reason);
         scene.age("2 HOUR");
@@ -165,7 +165,7 @@ class DeclineReasonsIT {
     }
 
     @Test
-    void repaying_a_voucher_manually_does_not_reduce_what_mollie_can_refund() {
+    void manual_payout_for_a_voucher_is_not_deducted_twice_from_the_refundable_balance() {
         Purchase purchase = partlyPaidByVoucher();
         purchase.ask("whole", 8_000);
         purchase.awaitDecision("whole");

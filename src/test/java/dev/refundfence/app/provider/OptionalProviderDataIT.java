@@ -89,7 +89,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void paypal_dashboard_refund_is_flagged_as_unexplained_until_its_webhook_arrives() throws InterruptedException {
+    void refund_made_in_the_paypal_dashboard_is_confirmed_only_when_its_webhook_arrives() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
         PAYPAL.refundInDashboard(sale, 2_000);
@@ -108,7 +108,7 @@ class OptionalProviderDataIT {
     }
 
     @Test
-    void unsent_refund_is_paid_even_if_it_cannot_be_looked_up_at_paypal() {
+    void refund_is_paid_after_a_worker_stalls_even_if_paypal_lookup_is_unavailable() {
         String sale = claimedByAStalledWorker();
 
         SHOP.updates

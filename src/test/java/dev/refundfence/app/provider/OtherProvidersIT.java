@@ -151,7 +151,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void new_refund_is_not_sent_while_earlier_adyen_refund_may_have_been_paid() throws InterruptedException {
+    void new_refund_is_not_sent_until_the_failure_of_the_previous_one_is_confirmed() throws InterruptedException {
         Scene scene = Scene.at("adyen", "fixed");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -226,7 +226,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void reversed_paypal_payment_counts_as_unexplained_until_the_buyer_wins_the_dispute() throws InterruptedException {
+    void paypal_payment_reversal_is_rechecked_until_a_dispute_explains_it() throws InterruptedException {
         Scene scene = Scene.at("paypal", "taken");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
@@ -247,7 +247,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void reversed_adyen_refund_is_identified_by_its_idempotency_key() throws InterruptedException {
+    void webhook_about_a_reversal_is_matched_to_its_adyen_refund_by_idempotency_key() throws InterruptedException {
         Scene scene = Scene.at("adyen", "reversal");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -319,7 +319,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void tampered_paypal_webhook_that_passes_signature_check_changes_nothing() throws InterruptedException {
+    void forged_paypal_webhook_cannot_change_the_outcome_of_a_refund() throws InterruptedException {
         Scene scene = Scene.at("paypal", "forged");
         scene.fake().setInitialStatus(scene.id, "PENDING");
         scene.ask(scene.name);

@@ -104,7 +104,7 @@ class PendingAtProviderIT {
     }
 
     @Test
-    void refund_waits_after_failed_adyen_capture_and_can_be_cancelled() throws InterruptedException {
+    void refund_can_be_cancelled_if_adyen_failed_to_collect_the_payment() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         FakeAdyen adyen = (FakeAdyen) purchase.fake();
         adyen.rejectNext(purchase.id(), "Transaction hasn't been captured, refund not possible");

@@ -100,7 +100,7 @@ class StripeIT {
 
     @Test
     @Tag("slow")
-    void refund_succeeds_even_if_stripe_rejects_its_retry_as_too_large() {
+    void paid_refund_is_not_marked_failed_when_stripe_declines_a_retry() {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.RESPONSE_IS_LOST);
         stripe.emptyNextRefundLists("pi_most", 1);
@@ -135,7 +135,7 @@ class StripeIT {
     }
 
     @Test
-    void refund_fails_when_stripe_declines_first_request() {
+    void refund_fails_when_stripe_declines_it() {
         takes("rejected");
         stripe.rejectNext("pi_rejected", "\"code\":\"amount_too_small\"");
         asks("rejected");

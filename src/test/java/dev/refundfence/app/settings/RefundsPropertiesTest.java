@@ -425,7 +425,7 @@ class RefundsPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({"3s, PT30S", "30s, PT98S"})
-    void worker_lease_gets_longer_when_provider_timeout_is_raised(String readTimeout, Duration lease) {
+    void worker_may_hold_a_refund_longer_if_the_provider_timeout_is_raised(String readTimeout, Duration lease) {
         Map<String, String> slow = Map.of("refunds.providers.ledger.read-timeout", readTimeout);
 
         assertThat(faults(slow)).isEmpty();

@@ -77,7 +77,7 @@ class UnknownSettingsTest {
     }
 
     @Test
-    void limit_per_payment_also_requires_a_limit_per_day() {
+    void setting_a_limit_per_payment_without_a_daily_limit_is_an_error() {
         set("refunds.operators[0].roles", "reviewer");
         set("REFUNDS_ALONE_PERPAYMENT_EUR", "5000");
         assertThat(errors()).singleElement().asString().contains("must list the same currencies");
@@ -156,7 +156,7 @@ class UnknownSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"REFUNDS", "REFUNDS_DB", "REFUNDS_TEMPORAL", "REFUNDS_PROVIDERS", "REFUNDS_CALLERS_SHOP"})
-    void kubernetes_service_variables_are_not_treated_as_settings(String service) {
+    void environment_variables_injected_by_kubernetes_are_not_mistaken_for_settings(String service) {
         variables.putAll(Map.of(
                 service + "_SERVICE_HOST", "10.0.0.7",
                 service + "_SERVICE_PORT", "8080",

@@ -41,7 +41,7 @@ class DailyReconciliationIT {
     Path folder;
 
     @Test
-    void settlement_line_completes_refund_whose_response_was_lost() throws IOException {
+    void refund_with_unknown_outcome_succeeds_once_a_settlement_file_shows_it_was_paid() throws IOException {
         capture("unheard");
         STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.RESPONSE_IS_LOST);
         STRIPE.emptyNextRefundLists("pi_unheard", 1);

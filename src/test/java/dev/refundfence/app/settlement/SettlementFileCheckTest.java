@@ -88,7 +88,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void second_adyen_chargeback_with_same_reference_is_not_rejected_as_duplicate() throws IOException {
+    void adyen_report_may_list_two_chargebacks_for_one_payment() throws IOException {
         String row = "Shop,8801,2026-12-23 12:00:00,CET,%s,8809,EUR,%s,,,7\n";
         String rows = row.formatted("Chargeback", "47.00,")
                 + row.formatted("ChargebackReversed", ",47.00")
@@ -170,7 +170,7 @@ class SettlementFileCheckTest {
             ADYEN  | 1.250              | 1.25
             PAYPAL | Transaction Debit  | Transaction  Debit
             """)
-    void differences_in_letter_case_or_trailing_zeros_parse_identically(
+    void parsing_ignores_letter_case_and_trailing_zeros(
             SampleFormat format, String right, String changed) throws IOException {
         assertThat(FILES.get(format)).contains(right);
         assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
@@ -261,7 +261,7 @@ class SettlementFileCheckTest {
     }
 
     @Test
-    void warns_that_adyen_report_without_payout_row_may_be_truncated() throws IOException {
+    void warns_if_an_adyen_report_looks_truncated() throws IOException {
         String cut = FILES.get(SampleFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
 
         assertThat(check(SampleFormat.ADYEN, cut).warning()).contains("truncated");

@@ -58,7 +58,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void migration_grants_privileges_to_database_user_with_host_restriction() throws SQLException {
+    void migration_works_when_the_database_user_is_restricted_to_certain_hosts() throws SQLException {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         // Matches every IPv4 address, but is a different account from the one for '%'.
         String account = access.user() + "@'%.%'";

@@ -34,7 +34,7 @@ class DuplicateThresholdTest {
     }
 
     @Test
-    void low_threshold_flags_a_large_refund_as_a_duplicate_of_a_small_one() {
+    void lowering_the_threshold_flags_more_refunds_as_possible_duplicates() {
         assertThat(beginSend(Map.of("refunds.duplicate-threshold-percent", "5")))
                 .satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
     }

@@ -125,7 +125,7 @@ class RoutineOperationsIT {
     }
 
     @Test
-    void health_check_reports_changed_provider_secret_file() throws IOException {
+    void health_check_fails_if_the_file_with_a_provider_secret_changes() throws IOException {
         Files.writeString(secrets.resolve("ledger-secret"), "another-secret-of-at-least-32-bytes");
 
         awaitHealth("/settings", "DOWN", "refunds.providers.ledger.secret");

@@ -35,7 +35,7 @@ class DrainCostIT {
      * earlier refunds, against 100 on average in the smaller run, and a list that is cut off is read again if another refund lands meanwhile.
      */
     @Test
-    void database_rows_read_grow_roughly_linearly_with_refund_count() {
+    void database_reads_grow_about_linearly_with_the_number_of_refunds() {
         long few = drain(200);
         long many = drain(2_000);
 

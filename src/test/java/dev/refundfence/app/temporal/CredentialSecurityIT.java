@@ -76,7 +76,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void stolen_secret_cannot_refund_other_callers_payments() {
+    void one_caller_cannot_take_over_a_payment_that_belongs_to_another() {
         victim.capture("loot-2", 1500, "TWD");
         assertThat(thief.register(payment("loot-2")))
                 .asString()
@@ -157,7 +157,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void varying_accept_language_header_does_not_regenerate_openapi_document() throws IOException {
+    void openapi_document_is_generated_once_regardless_of_the_requested_language() throws IOException {
         for (String language : List.of("en-US-aaaaa", "en-US-bbbbb", "fr", "de")) {
             RestClient.create(SharedStack.STACK.applicationUrl())
                     .get()
@@ -172,7 +172,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void files_of_the_local_servers_do_not_expose_credentials() throws IOException {
+    void local_development_servers_leave_no_credentials_in_publicly_readable_files() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SharedStack.FOLDER)))
                 .isEqualTo("rwx------");
         for (String server : List.of("mysql", "mariadb")) {
@@ -182,7 +182,7 @@ class CredentialSecurityIT {
     }
 
     @Test
-    void local_stack_and_embedded_temporal_listen_only_on_loopback() throws IOException {
+    void development_servers_listen_only_on_localhost() throws IOException {
         Optional<InetAddress> outside = NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())

@@ -103,7 +103,7 @@ class StartWorkflowIT {
     }
 
     @Test
-    void repeated_start_returns_the_same_result() {
+    void starting_a_workflow_again_returns_the_original_result() {
         SHOP.capture("repeated", 8_400, "EUR");
 
         RefundResult result = resultOf(start(request("repeated")));
@@ -145,7 +145,7 @@ class StartWorkflowIT {
 
     @Test
     @Tag("slow")
-    void workflow_on_the_wrong_task_queue_is_replaced_when_refund_is_requested_over_http() {
+    void http_request_rescues_a_refund_that_is_stuck_on_the_wrong_task_queue() {
         assumeRealTemporal();
         SHOP.capture("misspelled", 8_400, "TWD");
         WorkflowStub stuck =

@@ -92,7 +92,7 @@ class StartupChecksTest {
     }
 
     @Test
-    void checking_which_database_owns_temporal_namespace_is_read_only() {
+    void checking_who_owns_the_temporal_namespace_changes_nothing() {
         NamespaceGuard guard = guard(store);
         requests.clear();
 

@@ -49,7 +49,7 @@ class TemporalCheckTest {
     }
 
     @Test
-    void call_to_temporal_has_longer_timeout_at_startup() {
+    void calls_to_temporal_get_a_longer_timeout_during_startup() {
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             NoNamespace calls = new NoNamespace(new ArrayList<>());
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()

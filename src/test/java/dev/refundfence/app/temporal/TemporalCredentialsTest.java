@@ -53,7 +53,7 @@ class TemporalCredentialsTest {
     }
 
     @Test
-    void rejects_api_key_set_in_both_settings_and_environment() {
+    void rejects_an_api_key_that_is_configured_in_two_places() {
         assertThatThrownBy(() ->
                         new TemporalCredentials(settings(Map.of("api-key", "one")), Map.of("TEMPORAL_API_KEY", "two")))
                 .hasMessageContaining("set twice");

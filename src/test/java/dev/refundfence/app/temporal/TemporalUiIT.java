@@ -176,7 +176,7 @@ class TemporalUiIT {
     }
 
     @Test
-    void cancel_stops_a_queued_refund() {
+    void queued_refund_can_be_cancelled_from_the_temporal_ui() {
         shop.allowSendsTo("stripe", false);
         startRefund("RMA-4");
         awaitWaitingFor("RMA-4", "paused");

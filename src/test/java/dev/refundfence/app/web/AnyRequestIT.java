@@ -97,7 +97,7 @@ class AnyRequestIT {
 
     @Test
     @Order(3)
-    void responses_for_pausing_provider_and_erasing_payment_match_documentation() throws Exception {
+    void pause_and_erase_endpoints_respond_as_documented() throws Exception {
         runAsOperator("include", PAUSE_AND_ERASE);
     }
 

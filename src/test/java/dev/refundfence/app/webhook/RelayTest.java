@@ -117,13 +117,13 @@ class RelayTest {
     }
 
     @Test
-    void relay_retries_after_database_outage() {
+    void database_outage_does_not_crash_webhook_delivery() {
         scene.close();
         assertThat(relay.deliverPage()).isFalse();
     }
 
     @Test
-    void two_instances_deliver_each_refunds_events_in_order() throws InterruptedException {
+    void events_of_a_refund_arrive_in_order_when_two_instances_deliver_them() throws InterruptedException {
         twoInstancesDeliver(200);
     }
 

@@ -185,7 +185,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void refund_event_is_processed_even_if_its_webhook_also_contains_an_unsigned_event() throws Exception {
+    void unsigned_event_in_a_webhook_does_not_block_the_signed_events() throws Exception {
         String payment = register(10_000);
         String refund = event(payment, "REFUND", "true", 2_000);
         String report = """
@@ -204,7 +204,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void mollies_legacy_unsigned_webhook_gets_200() throws Exception {
+    void legacy_unsigned_webhook_from_mollie_is_acknowledged_with_200() throws Exception {
         var classic = new Webhook(Map.of("content-type", "application/x-www-form-urlencoded"), "id=tr_WDqYK6vllg");
 
         assertThat(post("mollie", classic)).isEqualTo(200);
@@ -247,7 +247,7 @@ class WebhookAcknowledgementIT {
     }
 
     @Test
-    void partly_captured_payment_stays_refundable_after_remaining_authorization_expires() throws Exception {
+    void captured_part_of_a_payment_stays_refundable_when_the_rest_expires() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
         post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 4_000)));
         register(payment, 6_000);

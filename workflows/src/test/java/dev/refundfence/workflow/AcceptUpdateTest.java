@@ -41,7 +41,7 @@ class AcceptUpdateTest {
     }
 
     @Test
-    void workflow_update_returns_while_provider_call_is_in_progress() {
+    void repeated_request_is_answered_without_waiting_for_the_provider() {
         var response = new CompletableFuture<AcceptResult>();
         activities.during("send", () -> response.complete(update(refund.request)));
         refund.start();

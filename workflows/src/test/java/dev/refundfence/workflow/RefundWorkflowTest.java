@@ -190,7 +190,7 @@ class RefundWorkflowTest {
     }
 
     @Test
-    void workflow_skips_accept_step_if_refund_is_already_in_database() {
+    void workflow_does_not_store_a_refund_that_is_already_in_the_database() {
         refund.start(refund.options(), new StoredRefundInput("shop", refund.key, "started by the dispatcher"));
 
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");

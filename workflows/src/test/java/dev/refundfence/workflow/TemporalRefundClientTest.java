@@ -92,7 +92,7 @@ class TemporalRefundClientTest {
     }
 
     @Test
-    void wrong_signature_throws() {
+    void client_throws_an_exception_if_its_signature_is_rejected() {
         activities.returnOnce("accept", new IntakeResult.Rejected(RejectionCode.SIGNATURE_INVALID, "signature: wrong"));
 
         assertThatThrownBy(() -> client.request(request)).isInstanceOf(CredentialsRejectedException.class);

@@ -52,7 +52,7 @@ class WaitTest {
     }
 
     @Test
-    void wake_up_signal_during_claim_activity_is_not_lost() {
+    void signal_is_not_lost_while_the_refund_is_being_claimed() {
         activities.returnOnce("claim", FakeActivities.notClaimed(Statuses.queued()));
         activities.during("claim", refund::wake);
         refund.start();
@@ -61,7 +61,7 @@ class WaitTest {
     }
 
     @Test
-    void wake_up_signal_is_not_lost_when_claim_activity_is_retried() {
+    void signal_is_not_lost_when_claiming_the_refund_is_retried() {
         activities.returnOnce("claim", FakeActivities.notClaimed(Statuses.queued()));
         activities.during("claim", () -> {
             refund.wake();

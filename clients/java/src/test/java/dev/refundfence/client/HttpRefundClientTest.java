@@ -97,7 +97,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void retry_stops_asking_the_server_to_wait_once_the_wait_time_is_over() throws IOException {
+    void retry_does_not_wait_for_the_refund_to_finish_once_the_deadline_has_passed() throws IOException {
         // The pause before the retry is longer than this wait.
         RefundOutcome result = clientReceiving("cut", "200 {\"operation_key\":\"key\"}")
                 .requestAndWait(REQUEST, Duration.ofMillis(50));
@@ -156,7 +156,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void provider_outage_defers_a_refund_but_makes_payment_registration_fail() throws IOException {
+    void provider_outage_is_reported_to_the_caller() throws IOException {
         String outage = "503 {\"code\":\"provider_unavailable\",\"detail\":\"why\"}";
         RefundClient client = clientReceiving(outage, outage);
 
@@ -179,7 +179,7 @@ class HttpRefundClientTest {
         "paid_another_way, manual_payout, PAID_ANOTHER_WAY",
         "new_state, declined, UNKNOWN"
     })
-    void failure_code_in_response_does_not_always_mean_refund_failed(String state, String code, State expected) {
+    void failure_code_does_not_override_the_refund_state_in_the_response(String state, String code, State expected) {
         String json = DOCUMENT.formatted("\"state\":\"" + state + "\",\"failure_code\":\"" + code + "\"");
 
         assertThat(Refund.fromJson(json).state()).isEqualTo(expected);

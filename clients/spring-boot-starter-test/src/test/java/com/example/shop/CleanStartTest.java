@@ -54,7 +54,7 @@ class CleanStartTest {
     }
 
     @Test
-    void paging_cursor_from_before_a_reset_reports_missed_results() {
+    void listing_refund_outcomes_reports_a_gap_after_the_fake_service_is_reset() {
         String cursor = fake.outcomes(null).nextCursor();
         assertThat(fake.outcomes(cursor).gap()).isFalse();
 

@@ -79,7 +79,7 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void temporal_transport_uses_the_applications_connection() {
+    void starter_reuses_the_temporal_connection_of_the_application() {
         var refund = new NewRefund("r-1", "order-1", new Money(3_000, "EUR"));
 
         withWorkflowClient()

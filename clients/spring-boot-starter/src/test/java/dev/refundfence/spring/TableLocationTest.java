@@ -10,7 +10,7 @@ class TableLocationTest {
     private final TableLocation relays = new TableLocation("shop", "db-1", "jdbc:mysql://db/shop?password=hush");
 
     @Test
-    void table_is_still_recognized_after_a_database_failover() {
+    void table_counts_as_the_same_table_after_a_database_failover() {
         assertThat(new TableLocation("shop", "db-2", relays.login()).isSameTableAs(relays))
                 .isTrue();
     }

@@ -48,13 +48,13 @@ class BenchmarkStatisticsTest {
     }
 
     @Test
-    void local_activities_are_billed_once_per_workflow_task() {
+    void cost_estimate_counts_local_activities_once_per_workflow_task() {
         assertThat(ContenderTemporal.billableActions(List.of(localActivity(4), localActivity(4), localActivity(9))))
                 .isEqualTo(2);
     }
 
     @Test
-    void temporal_signal_is_billed_unless_sent_together_with_workflow_start() {
+    void cost_estimate_does_not_count_a_signal_sent_with_the_workflow_start() {
         HistoryEvent start =
                 event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED).build();
         HistoryEvent.Builder signal = event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED);

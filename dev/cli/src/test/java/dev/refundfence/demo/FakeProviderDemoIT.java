@@ -50,7 +50,7 @@ class FakeProviderDemoIT {
     @ParameterizedTest
     @MethodSource("providers")
     @Timeout(600)
-    void demo_refunds_match_providers_records_despite_injected_faults(String provider) throws Exception {
+    void demo_pays_no_duplicates_despite_injected_faults(String provider) throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Demo demo = CommandLine.populateCommand(new Demo(), "--provider", provider);
 

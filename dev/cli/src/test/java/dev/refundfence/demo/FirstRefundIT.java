@@ -65,7 +65,7 @@ class FirstRefundIT {
     }
 
     @Test
-    void address_and_secrets_survive_restart() throws Exception {
+    void local_service_keeps_its_url_and_secrets_after_a_restart() throws Exception {
         String before = project.run("cat .cache/stack/caller.env .cache/stack/starter.properties");
 
         project.runAsCaller("""

@@ -26,7 +26,7 @@ class CondaForgeTest {
     private Path folder;
 
     @Test
-    void installation_is_repeated_only_if_it_failed() throws IOException {
+    void failed_installation_is_retried_but_a_successful_one_is_reused() throws IOException {
         Optional<Path> failing = installer("echo 'error: no network'; exit 1");
         assertThatThrownBy(() -> program(failing))
                 .isInstanceOf(ServiceMissingException.class)

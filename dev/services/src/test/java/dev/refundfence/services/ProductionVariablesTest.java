@@ -60,7 +60,7 @@ class ProductionVariablesTest {
     }
 
     @Test
-    void tests_read_settings_only_from_variables_prefixed_with_test() {
+    void only_environment_variables_with_a_test_prefix_configure_the_tests() {
         assertThat(ProductionVariables.testSettingsIn(
                         Map.of("TEST_REFUNDS_LEASE", "9s", "REFUNDS_DB_URL", "real", "TEST_SERVERS", "docker")))
                 .isEqualTo(Map.of("REFUNDS_LEASE", "9s"));

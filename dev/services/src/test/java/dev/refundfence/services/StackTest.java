@@ -107,7 +107,7 @@ class StackTest {
     }
 
     @Test
-    void port_from_previous_start_is_chosen_again_even_if_busy() throws IOException {
+    void restart_does_not_switch_ports_when_the_saved_port_is_busy() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             StackPort.save(Map.of(StackPort.LEDGER, taken.getLocalPort()), home);
 

@@ -116,7 +116,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void csv_lines_for_one_payment_share_its_balance_even_when_far_apart() {
+    void csv_lines_are_checked_against_each_other_even_in_a_long_file() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(500));
         lines.add(line("rest", "order-1", null));
         lines.add(carrying("other-name", "order-0", "debit-2", 100L));
@@ -174,7 +174,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void preview_stops_after_ten_csv_lines_during_provider_outage() {
+    void preview_stops_checking_csv_lines_during_a_provider_outage() {
         failReadsOf(any -> true);
         long id = shop.upload(ANN, linesForAll(12));
 
@@ -228,7 +228,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void small_refund_made_after_preview_does_not_block_batch_line() {
+    void small_dashboard_refund_does_not_block_a_much_larger_batch_refund() {
         String payment = shop.store.payment();
         long id = shop.checked(CALLER, List.of(line("a", payment, 3_000L)));
         refundInDashboard("debit-" + payment, 500);
@@ -240,7 +240,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void overriding_a_warning_about_a_cancelled_refund_does_not_allow_a_new_duplicate() {
+    void duplicate_check_notices_a_dashboard_refund_that_replaced_a_cancelled_refund() {
         String payment = shop.store.payment();
         long confirmed = shop.store.accepted(payment);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
@@ -256,7 +256,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void overriding_a_warning_about_a_failed_refund_does_not_allow_a_new_duplicate() {
+    void duplicate_check_notices_a_dashboard_refund_that_replaced_a_failed_refund() {
         String payment = shop.store.payment();
         String confirmed = Reports.dashboardRefund(shop.store, payment, 1_500);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));

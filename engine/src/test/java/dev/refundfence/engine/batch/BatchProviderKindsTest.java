@@ -43,7 +43,7 @@ class BatchProviderKindsTest {
     // As at Adyen.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void adding_funds_retries_a_declined_refund_unless_its_batch_was_cancelled(boolean isCancelled) {
+    void refund_declined_for_lack_of_funds_is_not_retried_if_its_batch_was_cancelled(boolean isCancelled) {
         shop.sendTo(shop.provider, BatchFixture.CONTRACT.with(LookupPromise.NONE));
         long id = shop.approved(tickets(1));
         answerNext(new ProviderOutcome.Pending("pr-1", "received"));

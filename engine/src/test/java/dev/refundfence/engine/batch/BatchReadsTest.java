@@ -171,7 +171,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void pending_external_refund_does_not_count_as_refunded() {
+    void preview_rejects_a_refund_while_a_full_dashboard_refund_is_pending() {
         askProvider();
         provider.make(null, 10_000).status = ReportedRefund.Status.PENDING;
         isTotalSure = false;
@@ -216,7 +216,7 @@ class BatchReadsTest {
     }
 
     @Test
-    void skipped_csv_line_is_flagged_if_the_dashboard_refund_that_covered_it_fails() {
+    void batch_line_refunded_in_the_dashboard_is_reported_as_unpaid_if_that_refund_fails() {
         askProvider();
         register(ACCOUNT, 10_000);
         DashboardProvider.Refund byHand = provider.make(null, 10_000);

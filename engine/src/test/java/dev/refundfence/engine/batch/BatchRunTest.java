@@ -112,7 +112,7 @@ class BatchRunTest {
     }
 
     @Test
-    void full_refund_requested_by_batch_and_api_is_sent_once() {
+    void refund_requested_through_both_a_batch_and_the_api_is_sent_once() {
         String payment = shop.store.payment();
         shop.approved(List.of(line("rest", payment, null)));
         shop.runAndSend();
@@ -346,7 +346,7 @@ class BatchRunTest {
     }
 
     @Test
-    void adding_funds_retries_declined_refund_and_resumes_batch() {
+    void batch_paused_for_lack_of_funds_resumes_when_funds_are_added() {
         long id = shop.approved(tickets(11));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();

@@ -51,7 +51,7 @@ class LineSearchTest {
     private final PersonalDataEraser content = new PersonalDataEraser(fixture.store.transactions, Duration.ZERO);
 
     @Test
-    void finds_waiting_csv_line_by_order_number_email_or_id() {
+    void finds_an_unsent_batch_refund_by_order_number_or_email() {
         started(JANE, JOHN);
 
         assertThat(List.of("#1001", "1001", "jane.doe@EXAMPLE.com", "jane", "K-1", "order-1", "Debit-1"))
@@ -187,7 +187,7 @@ class LineSearchTest {
     }
 
     @Test
-    void search_hides_lines_from_callers_that_the_user_may_not_see() {
+    void search_hides_batch_lines_that_the_user_has_no_permission_to_see() {
         long id = started(JANE);
         fixture.runAndSend();
 
@@ -245,7 +245,7 @@ class LineSearchTest {
     }
 
     @Test
-    void erasing_personal_data_removes_order_number_and_customer() {
+    void erasing_personal_data_removes_customer_details_from_batch_lines() {
         started(JANE, JOHN);
         fixture.runAndSend();
 
@@ -280,7 +280,7 @@ class LineSearchTest {
     }
 
     @Test
-    void personal_data_is_erased_if_payment_was_registered_under_another_id() {
+    void personal_data_is_erased_even_if_the_csv_used_a_different_payment_id() {
         fixture.batches.cancel(started(JANE, JOHN), ANN, "wrong file");
         fixture.runWithoutSends();
         registerJanesPaymentAs("shop-77");

@@ -86,7 +86,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void duplicate_check_adds_up_dashboard_refunds_from_before_and_after_the_preview() {
+    void duplicate_check_adds_up_the_amounts_of_several_dashboard_refunds() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "before-the-check", 800);
         long id = shop.checked(ANN, List.of(line("a", payment, 2_000L)));
@@ -120,7 +120,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void skipped_csv_lines_are_refunded_once_operator_confirms_their_warnings() {
+    void csv_line_with_a_warning_is_paid_only_after_an_operator_confirms_it() {
         long first = shop.approved(List.of(attempt("a"), attempt("b"), line("rest", "order-1", null)));
         shop.runAndSend();
         assertThat(shop.lines(first))
@@ -182,7 +182,7 @@ class LineWarningsTest {
     }
 
     @Test
-    void overriding_a_duplicate_warning_does_not_disable_the_check_before_sending() {
+    void new_duplicate_is_detected_even_after_an_operator_overrides_a_duplicate_warning() {
         String payment = shop.store.payment();
         refundInDashboard(payment, "shown", 3_000);
         long id = shop.checked(ANN, List.of(line("a", payment, 3_000L)));
@@ -197,7 +197,7 @@ class LineWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirmed_duplicate_warning_does_not_apply_to_refunds_made_after_preview(boolean hasMore) {
+    void overriding_a_warning_covers_only_the_duplicates_that_the_preview_showed(boolean hasMore) {
         var dashboard = new DashboardProvider(ACCOUNT) {
             @Override
             public ProviderContract contract() {

@@ -34,7 +34,7 @@ class OperationKeyGeneratorTest {
 
     @Test
     @Tag("service")
-    void uploading_refunds_again_under_different_payment_ids_pays_nothing_twice() {
+    void refund_uploaded_again_under_a_different_payment_id_is_rejected() {
         try (var shop = new BatchFixture()) {
             String whole = shop.store.payment();
             String byTicket = shop.store.payment();

@@ -66,7 +66,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void repeated_request_is_recognized_under_either_id_of_the_payment() {
+    void repeated_request_is_recognized_even_if_it_uses_another_id_for_the_same_payment() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -77,7 +77,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void shop_cannot_duplicate_batch_refund_by_using_another_payment_id() {
+    void refund_is_not_paid_twice_when_its_payment_is_known_by_two_ids() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -88,7 +88,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void csv_can_add_second_id_to_existing_payment() {
+    void refund_request_can_give_an_existing_payment_an_additional_id() {
         payFromFile("debit-1", "debit-1");
 
         requests.accept(
@@ -123,7 +123,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void all_refunds_of_a_payment_can_be_found_by_its_second_id() {
+    void search_finds_all_refunds_of_a_payment_that_has_two_ids() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
         request("small", "order-1", 500);
@@ -137,7 +137,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void rejects_third_id_for_payment() {
+    void payment_cannot_have_more_than_two_ids() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -169,7 +169,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void payment_amount_can_be_corrected_using_the_second_id() {
+    void amount_of_a_payment_with_two_ids_can_be_corrected() {
         register("debit-1", "debit-1", 10_000);
         register("order-1", "debit-1", 10_000);
 
@@ -206,7 +206,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void batch_refund_is_paid_if_payment_gets_second_id_after_approval() {
+    void giving_a_payment_an_additional_id_does_not_block_its_batch_refund() {
         shop.approved(List.of(carrying("ticket", "debit-1", "debit-1", 3_000L)));
         register("order-1", "debit-1", 10_000);
 
@@ -230,7 +230,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void batch_lines_using_either_payment_id_share_one_balance() {
+    void batch_cannot_over_refund_a_payment_by_listing_it_under_two_ids() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
 
@@ -250,7 +250,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void batch_is_flagged_if_a_full_refund_turns_out_to_be_too_small() {
+    void batch_needs_attention_if_the_customer_turns_out_to_be_owed_more() {
         shop.approved(List.of(carrying("ticket", "order-1", "debit-1", null)));
         shop.runAndSend();
 
@@ -274,7 +274,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void amount_confirmed_by_provider_is_not_lowered() {
+    void registering_a_payment_again_does_not_lower_an_amount_confirmed_by_the_provider() {
         var at = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
         store.paymentIntake.registerIfUnknown(new Payment(SHOP, "A-1", at, euros(10_000)), false);
 
@@ -316,7 +316,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void leading_hash_sign_in_a_payment_id_is_ignored_unless_there_is_an_exact_match() {
+    void csv_may_prefix_a_payment_id_with_a_hash_sign() {
         register("1001", "debit-1", 10_000);
         register("1002", "debit-2", 10_000);
         register("#1002", "debit-3", 10_000);
@@ -331,7 +331,7 @@ class PaymentIdsTest {
     }
 
     @Test
-    void payment_listed_with_and_without_leading_hash_is_refunded_once() {
+    void adding_a_hash_sign_to_a_payment_id_does_not_cause_a_duplicate_refund() {
         register("1001", "debit-1", 10_000);
         var keys = new OperationKeyGenerator("Late show");
         shop.approved(List.of(line(keys.keyOf("", "#1001", null).value(), "#1001", 1_000L)));

@@ -155,7 +155,7 @@ class SellersTest {
     }
 
     @Test
-    void refund_made_before_the_payment_was_registered_is_found_in_the_seller_account() {
+    void registering_a_payment_counts_refunds_already_made_in_the_seller_account() {
         stripe.refundInDashboard("pi_1", 3_000);
         var earlier = new EarlierRefund(3_000, null, stripe.refundIds("pi_1").getFirst(), null);
 
@@ -279,7 +279,7 @@ class SellersTest {
     }
 
     @Test
-    void full_refund_is_blocked_for_a_day_if_stripe_has_not_counted_a_refund_that_we_sent() {
+    void full_refund_is_blocked_while_the_refunded_total_at_stripe_omits_our_refund() {
         ask(1, CLUB);
         fixture.runAndSend();
         stripe.hideAmountRefunded("pi_1");
@@ -318,7 +318,7 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"23, true", "25, false"})
-    void refund_that_stripe_has_not_counted_blocks_a_full_refund_for_only_a_day(int hours, boolean isUndecided) {
+    void wrong_refunded_total_at_stripe_blocks_a_full_refund_for_at_most_a_day(int hours, boolean isUndecided) {
         stripe.capture("pi_1", 10_000, "EUR");
         stripe.refundByOtherSystemAgo("pi_1", 500, Duration.ofDays(3));
         stripe.refundByOtherSystemAgo("pi_1", 2_500, Duration.ofHours(hours));
@@ -335,7 +335,7 @@ class SellersTest {
     }
 
     @Test
-    void full_refund_is_blocked_if_stripe_has_not_yet_counted_a_dashboard_refund() {
+    void full_refund_is_blocked_while_the_refunded_total_at_stripe_omits_a_dashboard_refund() {
         registrations.register(payment(1, CLUB));
         stripe.refundInDashboard("pi_1", 2_500);
         stripe.hideAmountRefunded("pi_1");
@@ -345,7 +345,7 @@ class SellersTest {
 
     @ParameterizedTest
     @CsvSource({"8, 8, RUNNING, 14", "2, 14, PAUSED, 10", "14, 14, PAUSED, 10"})
-    void declines_for_one_seller_do_not_pause_batch_with_several_sellers(
+    void batch_keeps_running_if_only_one_of_its_sellers_has_refunds_declined(
             int linesEach, int rejected, BatchState state, int accepted) {
         IntFunction<String> seller = n -> "acct_organiser" + (n - 1) / linesEach;
         IntStream.rangeClosed(1, 14)

@@ -38,7 +38,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void resumed_batch_skips_refund_that_newer_csv_also_contains() {
+    void refund_that_is_in_two_batches_is_paid_only_by_the_newer_batch() {
         long wrong = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.pause(wrong, ANN);
         long right = shop.approved(List.of(ticket("k-1", 450L)));
@@ -55,7 +55,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void refund_is_flagged_as_unpaid_if_the_batch_that_took_it_over_is_cancelled() {
+    void refund_in_two_batches_is_reported_as_unpaid_if_the_newer_batch_is_cancelled() {
         long right = shop.approved(tickets(1));
         long second = shop.approved(tickets(2));
         shop.batches.cancel(second, ANN, "the first batch pays them");
@@ -72,7 +72,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void unpaid_refund_stays_flagged_if_another_payment_reuses_its_key() {
+    void unpaid_refund_is_not_mistaken_for_an_unrelated_paid_refund_with_the_same_key() {
         long first = shop.approved(List.of(ticket("k-1", 4_500L)));
         shop.batches.cancel(first, ANN, "too early");
 
@@ -100,7 +100,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelling_the_retry_of_a_failed_refund_records_that_it_is_no_longer_owed() {
+    void cancelling_a_retry_marks_the_original_refund_as_no_longer_owed() {
         shop.approved(tickets(1));
         shop.runWithoutSends();
         shop.decline("k-1");
@@ -116,7 +116,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void unpaid_refunds_stay_flagged_until_batch_that_retries_them_starts() {
+    void refunds_are_reported_as_unpaid_until_their_retry_starts() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(3));
 
         long again = shop.checkedAgain(id, ANN);
@@ -142,7 +142,7 @@ class SeveralFilesTest {
     }
 
     @Test
-    void cancelled_refund_of_an_order_cannot_be_uploaded_again_item_by_item() {
+    void cancelling_the_refund_of_an_order_also_blocks_refunds_of_its_items() {
         var show = new OperationKeyGenerator("show");
         long first =
                 shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));

@@ -83,7 +83,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void key_stays_valid_when_a_refund_with_a_long_key_is_retried_twice() {
+    void operation_key_generated_for_a_retry_is_never_too_long() {
         String longKey = "k".repeat(120);
         long id = shop.cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
         long second = shop.checkedAgain(id, ANN);
@@ -134,7 +134,7 @@ class UnpaidLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void previously_rejected_refund_is_paid_only_after_operator_confirms_warning(boolean byOperator) {
+    void operator_must_confirm_before_a_batch_retries_a_rejected_refund(boolean byOperator) {
         String payment = shop.store.payment();
         shop.store.refundIntake.accept(
                 StoreFixture.request("a", payment, new Money(byOperator ? 1_500 : 20_000, "EUR")));
@@ -164,7 +164,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void correcting_a_csv_leaves_only_the_underpaid_refund_flagged() {
+    void underpaid_refund_is_still_reported_after_its_csv_is_corrected() {
         long wrong = shop.approved(
                 List.of(carrying("a", "order-1", "debit-1", 450L), carrying("b", "order-2", "debit-2", 45_000L)));
         shop.runAndSend();
@@ -180,7 +180,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void batch_marked_as_handled_is_flagged_again_when_another_refund_fails() {
+    void new_failure_is_reported_even_after_an_operator_marked_the_batch_as_handled() {
         long id = shop.approved(
                 List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
@@ -287,7 +287,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void unpaid_refunds_stay_flagged_if_batch_retrying_them_is_cancelled() {
+    void refunds_are_still_reported_as_unpaid_if_their_retry_is_cancelled() {
         long id = shop.cancelledWithItsFirstLinesQueued(tickets(2));
 
         shop.batches.cancel(shop.checkedAgain(id, ANN), BOB, "one line looks odd");

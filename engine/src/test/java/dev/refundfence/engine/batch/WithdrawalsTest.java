@@ -149,7 +149,7 @@ class WithdrawalsTest {
 
     @ParameterizedTest
     @CsvSource({"k-1, false", "k-1, true", "k-1:again, false", "k-1:again, true"})
-    void retried_batch_line_can_be_cancelled_by_old_or_new_key(String key, boolean isSubmitted) {
+    void retried_refund_can_be_cancelled_using_its_original_or_its_new_operation_key(String key, boolean isSubmitted) {
         long again = shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN);
         shop.start(again, BOB);
         if (isSubmitted) {
@@ -174,7 +174,7 @@ class WithdrawalsTest {
     }
 
     @Test
-    void operator_cannot_cancel_operation_key_that_no_batch_contains() {
+    void operator_cannot_cancel_a_batch_line_that_does_not_exist() {
         long id = shop.approved(tickets(1));
 
         assertThat(withdrawals.cancelAsOperator(key("k-2"), "ann")).isInstanceOf(CancellationResult.NotFound.class);

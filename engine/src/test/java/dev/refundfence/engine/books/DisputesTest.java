@@ -101,7 +101,7 @@ class DisputesTest {
 
     /** Uses the application's transaction retries, because the two reports have no common row to lock and may deadlock. */
     @Test
-    void chargeback_is_not_missed_if_it_arrives_while_its_dispute_is_being_recorded() {
+    void concurrent_webhooks_about_one_dispute_do_not_lose_the_chargeback() {
         try (HikariDataSource two = Databases.pool(store.login(), "two", 2)) {
             Transactions retrying = new Transactions(two);
             for (int round = 0; round < 10; round++) {

@@ -53,7 +53,7 @@ class OutflowsTest {
     }
 
     @Test
-    void payment_is_no_longer_over_refunded_after_queued_refund_is_cancelled() {
+    void cancelling_a_queued_refund_frees_its_amount_even_if_the_balance_was_exceeded() {
         long job = store.accepted(payment);
 
         reportUnverified(new Money(9_000, "EUR"));
@@ -77,7 +77,7 @@ class OutflowsTest {
     }
 
     @Test
-    void unverified_webhook_can_raise_refund_amount_but_not_lower_it() {
+    void webhook_alone_cannot_lower_the_recorded_amount_of_a_refund() {
         reportUnverified(new Money(3_000, "EUR"));
         reportUnverified(new Money(1_000, "EUR"));
         assertThat(balance().externalMinor()).isEqualTo(3_000);

@@ -67,7 +67,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void payout_is_recorded_even_if_the_refund_was_lost_from_the_database() {
+    void money_paid_is_recorded_even_if_the_refund_row_disappears_during_the_call() {
         Fence fence = store.newClaim();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
         provider.onNextCall(send -> {
@@ -248,7 +248,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void rejected_credentials_pause_sends_but_rate_limit_does_not() {
+    void provider_is_paused_after_an_authentication_error_but_not_after_throttling() {
         ProviderControls switches = new ProviderControls(store.transactions);
         provider.onNextCall(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
         worker.send(store.newClaim());

@@ -41,7 +41,7 @@ class UnstoredResultTest {
     }
 
     @Test
-    void refund_cannot_be_updated_until_the_provider_response_is_stored() {
+    void worker_stores_the_provider_response_before_it_completes_the_refund() {
         Fence fence = sendDuringOutage(provider::carryOut);
         assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
         database.refuseConnections(0);

@@ -36,7 +36,7 @@ class ProviderContractPropertyTest {
 
     @ParameterizedTest
     @EnumSource
-    void refunds_terminate_and_are_never_paid_twice(Archetype kind) {
+    void random_refunds_all_finish_and_none_is_paid_twice(Archetype kind) {
         play(kind, 40);
     }
 
@@ -44,7 +44,7 @@ class ProviderContractPropertyTest {
     @EnumSource
     @Tag("long")
     @Tag("model")
-    void thousand_refunds_terminate_and_are_never_paid_twice(Archetype kind) {
+    void a_thousand_random_refunds_all_finish_and_none_is_paid_twice(Archetype kind) {
         play(kind, 1_000);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CaseInsensitiveLookupTest {
 
     @Test
-    void finds_every_upper_and_lower_case_variant() {
+    void finds_all_ids_that_differ_only_in_letter_case() {
         List<String> ids = idsUpTo(3);
         for (String text : List.of("A", "-", "AB", "A-B", "_BA", "BAB")) {
             TreeSet<String> spellings = new TreeSet<>(ids);

@@ -73,7 +73,7 @@ class TransactionTest {
     }
 
     @Test
-    void database_drops_a_silent_connection_within_one_minute() {
+    void database_closes_an_idle_connection_within_one_minute() {
         long silence = store.transactions.read(
                 sql -> sql.fetchSingle("SELECT @@session.wait_timeout").get(0, Long.class));
         assertThat(silence).isLessThanOrEqualTo(60);

@@ -165,7 +165,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void rate_limit_counts_actual_requests_instead_of_expected_ones() {
+    void rate_limit_counts_the_requests_that_were_actually_made() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "single", 1, false);
         Permits permits = admissions.admitDueWork().getFirst().permits();
@@ -387,7 +387,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void waiting_workflow_is_woken_even_if_a_duplicate_workflow_finished_the_refund() {
+    void duplicate_workflow_is_still_woken_up_after_its_refund_has_finished() {
         Fence replaced = store.newClaim();
         assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimResult.Status.BUSY);
         Instant leaseUntil = store.rows.job(replaced.jobId()).getLeaseUntil();
@@ -506,7 +506,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void only_one_individual_refund_at_a_time_overtakes_queued_bulk_refunds() {
+    void individual_refund_can_skip_a_queue_of_bulk_refunds() {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "bulk", 4, true);
         timePasses();

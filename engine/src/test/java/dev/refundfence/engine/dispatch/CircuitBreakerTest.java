@@ -151,7 +151,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void breaker_tries_another_refund_at_once_if_the_provider_was_unreachable() {
+    void trial_refund_that_cannot_connect_is_followed_at_once_by_a_new_trial() {
         long first = store.accepted();
         long second = store.accepted();
         store.accepted();

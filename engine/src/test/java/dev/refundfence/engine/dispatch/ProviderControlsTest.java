@@ -75,7 +75,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void resuming_a_provider_is_ignored_if_someone_has_paused_it_again() {
+    void resuming_a_provider_is_ignored_if_based_on_outdated_settings() {
         ProviderControl seen = switches.change("ledger-six", PAUSE, ADA);
         ProviderControl again = switches.change("ledger-six", PAUSE, new AuditInfo("bob", "it pays twice"));
 
@@ -136,7 +136,7 @@ class ProviderControlsTest {
     }
 
     @Test
-    void automatic_pause_keeps_the_reason_that_an_operator_entered() {
+    void automatic_pause_does_not_overwrite_a_manual_pause() {
         assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))
                 .isTrue();
         assertThat(switches.pauseAutomatically("credentials_rejected", "ledger-three"))

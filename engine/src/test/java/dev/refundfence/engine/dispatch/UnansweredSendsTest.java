@@ -51,7 +51,7 @@ class UnansweredSendsTest {
     }
 
     @Test
-    void response_to_a_request_from_before_the_timeouts_does_not_hide_an_outage() {
+    void late_response_to_an_old_request_does_not_reset_the_timeout_count() {
         long slow = sends.begin();
         unanswered("a", "b", "c", "d");
         sends.completesRun("stripe", "slow", slow, DECLINED);

@@ -94,7 +94,7 @@ class CallResultTest {
     }
 
     @Test
-    void response_for_a_lost_refund_is_not_applied_to_another_refund() {
+    void response_for_a_refund_missing_from_the_database_is_not_applied_to_another_refund() {
         Fence other = store.newStartedSend();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
         assertThat(store.calls.store(success(lost, Rows.withUnknownClaimId(other))))

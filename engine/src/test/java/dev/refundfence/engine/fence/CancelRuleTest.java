@@ -59,7 +59,7 @@ class CancelRuleTest {
 
     @ParameterizedTest
     @MethodSource("unpaidOutcomes")
-    void refund_can_be_cancelled_if_sending_it_paid_nothing(ProviderOutcome outcome) {
+    void refund_can_be_cancelled_if_the_provider_definitely_did_not_pay_it(ProviderOutcome outcome) {
         send(outcome);
 
         assertCancels();

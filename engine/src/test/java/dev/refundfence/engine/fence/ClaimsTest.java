@@ -72,7 +72,7 @@ class ClaimsTest {
     }
 
     @Test
-    void repeating_a_takeover_still_tells_the_worker_to_look_up_the_refund() {
+    void retried_takeover_request_tells_the_worker_to_look_up_the_refund() {
         Fence taken = store.takeOver(store.newClaim());
         ClaimResult again = store.claim(taken.jobId(), taken.claimId());
         assertThat(again.fence()).isEqualTo(taken);

@@ -49,7 +49,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void returned_refund_is_credited_only_once_despite_concurrent_webhooks() {
+    void balance_is_restored_only_once_when_the_bank_returns_a_refund() {
         long job = store.closedAsSucceeded().jobId();
 
         Concurrently.run(Collections.nCopies(12, () -> store.returned(job)));
@@ -92,7 +92,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void failed_refund_stays_failed_if_it_is_unexpectedly_paid_and_then_returned() {
+    void payment_balance_is_restored_if_the_bank_returns_an_unexpected_payout() {
         long job = store.closedAsFailed().jobId();
         store.storeWebhook(job, new Succeeded("pr-" + job), true);
 
@@ -116,7 +116,7 @@ class ClosedRefundTest {
     }
 
     @Test
-    void refund_paid_twice_counts_as_returned_only_when_both_payouts_are_returned() {
+    void refund_paid_twice_stays_paid_until_the_bank_returns_both_payouts() {
         long job = store.closedAsSucceeded().jobId();
         store.storeWebhook(job, new Succeeded("second-" + job), true);
         assertThat(cases(job)).containsExactly("paid_twice");

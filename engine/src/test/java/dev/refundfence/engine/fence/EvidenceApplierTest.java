@@ -159,7 +159,7 @@ class EvidenceApplierTest {
     }
 
     @Test
-    void refund_is_checked_again_if_a_webhook_reported_failure_before_it_succeeded() {
+    void unverified_failure_webhook_schedules_a_lookup_even_if_the_refund_succeeds() {
         Fence first = store.newStartedSend();
         long job = first.jobId();
         store.storeWebhook(job, outcome(job, "failed"), false);

@@ -153,7 +153,7 @@ class FailureScenariosTest {
 
     /** The workflow gives up on the send, and the response arrives after a lookup has completed the refund. */
     @Test
-    void response_after_timeout_is_stored_but_changes_nothing() {
+    void late_response_is_stored_but_does_not_change_a_finished_refund() {
         Fence first = store.newClaim();
         try (Paused<ProviderOutcome> late = sendAndStall(first)) {
             assertThat(successor.write(first).result()).isEqualTo(APPLIED);
@@ -210,7 +210,7 @@ class FailureScenariosTest {
 
     /** The response to begin-call's COMMIT is lost, so the worker cannot know whether its call was recorded. */
     @Test
-    void refund_is_looked_up_instead_of_sent_if_a_commit_is_unconfirmed() {
+    void worker_does_not_send_a_refund_if_unsure_that_the_call_was_recorded() {
         Fence first = store.newClaim();
         database.loseNextResponseTo("commit");
         assertThatThrownBy(() -> old.send(first)).isInstanceOf(CommitUnknownException.class);

@@ -133,7 +133,7 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @EnumSource(Write.class)
-    void repeated_write_returns_already_applied(Write write) {
+    void repeated_write_reports_that_it_was_already_applied(Write write) {
         Fence fence = store.newStartedSend();
         WriteResult first = write.by(fence);
         RefundJobsRecord before = store.rows.job(fence.jobId());
@@ -226,7 +226,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void rescheduled_refund_stores_its_next_lookup_time_and_its_id_at_the_provider() {
+    void pending_refund_is_scheduled_for_a_lookup() {
         Fence fence = store.newStartedSend();
         RefundStatus refund = Write.RESCHEDULE.by(fence).refund();
         assertThat(refund.state()).isEqualTo(RefundState.READY);
@@ -248,7 +248,7 @@ class FencedWritesTest {
     }
 
     @Test
-    void send_without_a_response_is_looked_up() {
+    void refund_is_looked_up_if_sending_it_got_no_response() {
         Fence fence = store.newStartedSend();
         store.storeResultWithoutResponse(fence, new Unknown("timeout"));
         RefundStatus refund = store.writes.write(fence).refund();

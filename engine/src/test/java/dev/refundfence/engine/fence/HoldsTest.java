@@ -141,7 +141,7 @@ class HoldsTest {
 
     @ParameterizedTest
     @EnumSource
-    void reason_given_for_pausing_a_provider_does_not_affect_how_refunds_are_handled(StopReason words) {
+    void text_of_the_pause_reason_does_not_affect_refunds(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
                 .change(
@@ -209,7 +209,7 @@ class HoldsTest {
     }
 
     @Test
-    void rows_read_for_new_dispute_grow_linearly_with_number_of_refunds() {
+    void dispute_handling_scales_linearly_with_the_number_of_refunds() {
         assertThat(rowsReadToHold(40)).isLessThan(5 * rowsReadToHold(10));
     }
 

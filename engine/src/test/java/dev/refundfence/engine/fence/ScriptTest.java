@@ -80,7 +80,7 @@ class ScriptTest {
 
     // Random scripts rarely reach the next three scenarios.
     @Test
-    void refund_is_flagged_if_operators_mark_it_paid_while_the_provider_says_pending() {
+    void marking_a_refund_paid_flags_it_for_operators_if_the_provider_reports_it_as_pending() {
         Holder sender = new Holder(1, 1, ClaimKind.SEND);
         var refund = new ScriptedRefund(store);
         play(

@@ -72,7 +72,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void refund_skips_review_if_duplicate_dashboard_refund_already_failed() {
+    void failed_dashboard_refund_does_not_count_as_a_possible_duplicate() {
         String dashboardRefund = Reports.dashboardRefund(store, payment, 1_500);
         Fence fence = store.claimed(job);
         assertThat(store.begin(fence, SEND)).satisfies(ResultCode.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
@@ -120,7 +120,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void approved_possible_duplicate_needs_review_again_after_another_dashboard_refund() {
+    void new_dashboard_refund_sends_an_approved_refund_back_to_review() {
         Reports.dashboardRefund(store, payment, 1_500);
         assertSendNeedsReview(ReviewReason.POSSIBLE_DUPLICATE);
         store.decide(store.proposal(job, Resolution.BOTH_OWED, Details.NONE));
@@ -142,7 +142,7 @@ class SendRulesReviewTest {
     }
 
     @Test
-    void strictest_setting_treats_even_a_one_cent_dashboard_refund_as_a_possible_duplicate() {
+    void one_cent_dashboard_refund_is_a_possible_duplicate_if_the_threshold_is_zero() {
         Reports.dashboardRefund(store, payment, 1);
         var strict = new FencedCalls(
                 new Transactions(store.pool, event -> {}, 0),

@@ -98,7 +98,7 @@ class TopUpTest {
     }
 
     @Test
-    void reported_shortage_of_funds_includes_every_waiting_refund() {
+    void amount_of_missing_funds_is_summed_over_all_waiting_refunds() {
         store.queueCopiesOf(store.accepted(), WaitingRefunds.MAX_PER_GROUP);
         store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
 
@@ -108,7 +108,7 @@ class TopUpTest {
     }
 
     @Test
-    void refund_retried_after_adding_funds_queues_like_new_refund() {
+    void refund_retried_after_adding_funds_must_wait_in_the_queue() {
         long job = waiting(failed("pr-1"));
 
         release();
@@ -163,7 +163,7 @@ class TopUpTest {
     }
 
     @Test
-    void late_response_for_an_old_idempotency_key_does_not_disturb_the_retry() {
+    void retry_with_a_new_idempotency_key_ignores_late_responses_for_the_old_key() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -187,7 +187,7 @@ class TopUpTest {
     }
 
     @Test
-    void settlement_entry_for_a_failed_attempt_does_not_undo_the_successful_retry() {
+    void failed_attempt_in_a_settlement_file_does_not_undo_a_successful_retry() {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         release();
@@ -203,7 +203,7 @@ class TopUpTest {
     }
 
     @Test
-    void refund_gets_a_new_idempotency_key_if_the_provider_cached_a_decline_for_the_old_key() {
+    void idempotency_key_is_replaced_if_the_provider_would_only_repeat_its_decline() {
         long job = waiting(NO_MONEY);
         String first = key(job);
         release();
@@ -217,7 +217,7 @@ class TopUpTest {
     }
 
     @Test
-    void timed_out_request_counts_as_declined_if_its_resend_returns_a_cached_decline() {
+    void resend_can_reveal_that_a_timed_out_request_was_declined() {
         long job = store.accepted();
         String first = key(job);
         Fence stalled = stalledSend(job);
@@ -289,7 +289,7 @@ class TopUpTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void refund_reported_as_declined_and_paid_is_not_resent(boolean rejectionFirst) {
+    void refund_is_not_resent_if_webhooks_disagree_on_whether_it_was_paid(boolean rejectionFirst) {
         long job = waiting(new Pending("pr-1", "received"));
         List<ProviderOutcome> events = List.of(failed("pr-1"), new ProviderOutcome.Succeeded("pr-1"));
         (rejectionFirst ? events : events.reversed()).forEach(event -> store.storeWebhook(job, event, true));

@@ -73,7 +73,7 @@ class WorkflowTimerTest {
     }
 
     @Test
-    void refund_accepted_by_workflow_is_dispatched_only_after_grace_period() {
+    void dispatcher_gives_a_workflow_time_to_claim_its_new_refund() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
 
         store.refundIntake.withoutWorkflowStart().accept(request);

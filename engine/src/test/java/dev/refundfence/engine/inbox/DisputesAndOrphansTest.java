@@ -104,7 +104,7 @@ class DisputesAndOrphansTest {
         "own, own, true, ''",
         "own, forged, false, unknown_payment"
     })
-    void webhook_for_another_account_is_applied_only_with_valid_signature(
+    void misrouted_webhook_is_applied_only_if_its_signature_is_valid(
             String atFirst, String atSecond, boolean disputed, String listedAs) {
         String id = UUID.randomUUID().toString();
         Origin second = Reports.webhooks("second", "uk", false);
@@ -131,7 +131,7 @@ class DisputesAndOrphansTest {
 
     @ParameterizedTest
     @CsvSource({"false", "true"})
-    void dismissing_a_dispute_webhook_does_not_hide_the_chargeback_that_follows(boolean isOfOtherAccount) {
+    void chargeback_is_shown_to_operators_even_if_they_dismissed_the_dispute_webhook(boolean isOfOtherAccount) {
         String payment = UUID.randomUUID().toString();
         for (Dispute.Status status : List.of(Dispute.Status.OPEN, Dispute.Status.LOST)) {
             var event = new WebhookMessage.Disputed(new Dispute(payment, List.of(payment), status, null, null));

@@ -115,7 +115,7 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void decline_after_success_webhook_triggers_lookup() {
+    void refund_is_looked_up_if_the_response_and_a_webhook_disagree() {
         Fence fence = store.newStartedSend();
         storeMatched(UNTRUSTED_WEBHOOKS, succeeded("early-" + fence.jobId(), fence));
         store.storeResponse(fence, NextAction.SEND, new Declined("card_gone"));

@@ -76,7 +76,7 @@ class OrphanMatcherTest {
     }
 
     @Test
-    void refund_is_checked_again_if_the_bank_reported_it_returned_before_it_completed() {
+    void early_report_that_the_bank_returned_a_refund_triggers_a_lookup() {
         Fence fence = store.newClaim();
         var line = new SettlementLine(
                 1, null, "pr-" + fence.jobId(), new Money(1_500, "EUR"), SettlementLine.Status.RETURNED);

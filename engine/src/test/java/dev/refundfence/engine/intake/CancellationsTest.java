@@ -52,7 +52,7 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_releases_reserved_amount_and_publishes_event() {
+    void cancelling_a_refund_releases_its_reserved_amount_and_publishes_an_event() {
         long job = store.accepted();
         Cancelled cancelled = (Cancelled) cancel(job);
         assertThat(cancelled.status().state()).isEqualTo(RefundState.CANCELLED);

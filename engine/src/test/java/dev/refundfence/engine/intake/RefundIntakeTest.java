@@ -256,7 +256,7 @@ class RefundIntakeTest {
     }
 
     @Test
-    void request_for_unconfigured_provider_can_be_retried() {
+    void request_rejected_for_an_unconfigured_provider_succeeds_once_it_is_configured() {
         RefundIntake elsewhere = StoreFixture.intake(store.transactions, provider -> null);
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Rejected.class, rejected -> {

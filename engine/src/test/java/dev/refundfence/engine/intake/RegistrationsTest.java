@@ -28,7 +28,7 @@ class RegistrationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "RUR", "VEF"})
-    void rejects_currency_codes_that_are_not_everyday_money(String currency) {
+    void rejects_obsolete_and_non_monetary_currency_codes(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOfSatisfying(
                         RegistrationResult.Rejected.class,

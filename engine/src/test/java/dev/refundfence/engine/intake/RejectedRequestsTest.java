@@ -61,7 +61,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void rejected_request_keeps_its_amount_if_currency_code_is_lower_case() {
+    void rejected_request_is_recorded_with_its_currency_code_in_upper_case() {
         rejected.record(request.key(), "order-1", 1_500L, "eur", UNKNOWN);
 
         assertThat(rejected.search(key)).map(RejectedRequest::amount).containsExactly(new Money(1_500, "EUR"));
@@ -98,7 +98,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void many_rejections_with_same_error_do_not_hide_other_errors() {
+    void list_of_rejected_requests_is_capped_per_error_code() {
         for (int i = 0; i < RejectedRequests.MAX_PER_CODE + 10; i++) {
             rejectForOtherCaller("key-" + i, "order-" + i, UNKNOWN);
         }
@@ -116,7 +116,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void many_rejections_for_one_payment_do_not_hide_other_payments() {
+    void list_of_rejected_requests_is_capped_per_payment() {
         for (int i = 0; i < RejectedRequests.MAX_PER_PAYMENT + 10; i++) {
             rejectForOtherCaller("retry-" + i, "looping", UNKNOWN);
         }

@@ -27,7 +27,7 @@ class TombstonesTest {
     private final ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
 
     @Test
-    void request_arriving_after_its_cancel_is_stored_as_cancelled() {
+    void refund_can_be_cancelled_before_its_request_arrives() {
         assertThat(cancel()).isInstanceOf(CancellationResult.CancelledBeforeRequest.class);
         assertThat(store.refundIntake.exists(request.key())).isFalse();
 
@@ -59,7 +59,7 @@ class TombstonesTest {
     }
 
     @Test
-    void key_stays_usable_if_an_operator_tries_to_cancel_it_before_its_refund_exists() {
+    void operator_cannot_cancel_a_refund_before_it_is_requested() {
         assertThat(store.cancels.cancelAsOperator(request.key(), "ann"))
                 .isInstanceOf(CancellationResult.NotFound.class);
 

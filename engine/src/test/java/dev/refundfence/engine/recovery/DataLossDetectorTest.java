@@ -46,7 +46,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void normal_refunds_and_second_instance_are_not_reported_as_data_loss() {
+    void normal_operation_is_not_reported_as_data_loss() {
         store.closedAsSucceeded();
         anotherInstance(store.pool).checkDatabase();
 
@@ -95,7 +95,7 @@ class DataLossDetectorTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"DELETE FROM refund_transitions", "UPDATE refund_transitions SET at = at + INTERVAL 1 SECOND"})
-    void detects_data_loss_that_affects_only_refunds(String restore) {
+    void detects_data_loss_in_the_refund_history(String restore) {
         store.accepted();
         store.asOwner(restore);
 
@@ -165,7 +165,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void bank_return_after_workflow_finished_is_not_reported_as_data_loss() {
+    void refund_returned_by_the_bank_is_not_reported_as_data_loss() {
         detector.checkWorkflowResults(
                 List.of(paid(store.returned(store.closedAsSucceeded().jobId()))));
 
@@ -173,7 +173,7 @@ class DataLossDetectorTest {
     }
 
     @Test
-    void only_proven_data_loss_changes_the_recorded_reason_for_recovery_mode() {
+    void proven_data_loss_takes_priority_as_the_reason_for_recovery_mode() {
         recovery.start(ANN);
         moveToAnotherServer();
         assertThat(causeAfterCheck()).isEqualTo(OPERATOR);

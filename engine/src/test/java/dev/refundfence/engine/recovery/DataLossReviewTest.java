@@ -97,7 +97,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void refund_claimed_before_data_loss_needs_review() {
+    void refund_that_a_worker_had_claimed_needs_review_after_data_loss() {
         store.claimed(job);
         store.recoverFromDataLoss();
         assertThat(fixture.state(job)).isEqualTo(RefundState.RUNNING);
@@ -108,7 +108,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void adding_funds_does_not_let_a_refund_skip_data_loss_review() {
+    void topping_up_the_provider_account_does_not_let_a_refund_skip_data_loss_review() {
         Fence fence = store.claimed(job);
         store.begin(fence, NextAction.SEND);
         store.storeResponse(fence, NextAction.SEND, new ProviderOutcome.Declined("low", INSUFFICIENT_BALANCE, false));
@@ -188,7 +188,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void cancellation_after_data_loss_makes_the_next_refund_need_review() {
+    void cancelling_a_refund_after_data_loss_does_not_let_its_replacement_skip_review() {
         store.recoverFromDataLoss();
         String other = store.payment();
         store.cancels.cancel(store.rows.key(store.accepted(other)));
@@ -197,7 +197,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void cancellation_before_data_loss_does_not_make_the_next_refund_need_review() {
+    void new_refund_needs_no_review_if_the_previous_one_was_cancelled_before_data_loss() {
         store.cancels.cancel(store.rows.key(job));
         store.recoverFromDataLoss();
 
@@ -215,7 +215,7 @@ class DataLossReviewTest {
     }
 
     @Test
-    void possible_duplicate_is_sent_once_operators_confirm_both_are_owed() {
+    void possible_duplicate_is_sent_after_operators_confirm_that_both_refunds_are_owed() {
         desk.outside(payment, 1_500, true);
         fixture.work(job);
         store.recoverFromDataLoss();

@@ -183,7 +183,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void pause_reason_after_data_loss_says_that_the_provider_was_already_paused() {
+    void data_loss_does_not_hide_that_a_provider_was_already_paused() {
         controls.change(LEDGER, Change.PAUSE, new AuditInfo("bob", "suspected fraud"));
 
         for (int loss = 0; loss < 2; loss++) {
@@ -211,7 +211,7 @@ class RecoveryModeTest {
     }
 
     @Test
-    void finished_workflow_reveals_data_loss_if_the_database_lacks_its_result() {
+    void detects_data_loss_if_a_refund_succeeded_in_temporal_but_not_in_the_database() {
         recovery.detector()
                 .checkWorkflowResults(
                         List.of(new WorkflowResult(store.rows.key(store.accepted()), RefundState.SUCCEEDED)));

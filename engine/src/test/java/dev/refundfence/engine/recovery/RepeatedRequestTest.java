@@ -56,7 +56,7 @@ class RepeatedRequestTest {
     }
 
     @Test
-    void lost_record_of_a_paid_refund_is_restored_even_if_nothing_is_refundable() {
+    void request_repeated_after_data_loss_finds_its_paid_refund_even_if_the_balance_is_zero() {
         store.refundIntake.accept(StoreFixture.request(payment, 10_000));
         Reports.deliver(store, PROVIDER_KEY, fixture.provider.payLostSend(KEY, payment, 3_000), true);
 

@@ -96,7 +96,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void reports_a_payout_whose_refund_is_missing() {
+    void reports_a_payout_that_refers_to_a_nonexistent_refund() {
         long job = completed().jobId();
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id = " + job);
 
@@ -108,7 +108,7 @@ class ConsistencyCheckTest {
     }
 
     @Test
-    void discrepancy_already_under_review_is_not_reported_as_inconsistency() {
+    void problem_that_is_already_in_review_is_not_reported_as_an_inconsistency() {
         long job = store.closedAsFailed().jobId();
         int before = books.countOpenCases();
 

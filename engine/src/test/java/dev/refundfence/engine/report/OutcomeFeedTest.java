@@ -115,7 +115,7 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void new_reader_does_not_miss_an_event_whose_commit_is_delayed() {
+    void caller_reading_for_the_first_time_does_not_miss_a_slowly_committed_event() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofMinutes(5));
         try (Paused<Integer> stalled = Paused.at(

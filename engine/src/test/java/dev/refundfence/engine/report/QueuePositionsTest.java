@@ -31,7 +31,7 @@ class QueuePositionsTest {
     }
 
     @Test
-    void position_counts_only_refunds_that_are_ready_to_send_in_that_queue() {
+    void queue_position_counts_only_refunds_that_are_ready_to_send() {
         long bulk = store.accepted();
         store.asOwner("UPDATE refund_jobs SET bulk = TRUE, lane = 'bulk' WHERE id = " + bulk);
         long claimed = store.newClaim().jobId();
@@ -66,7 +66,7 @@ class QueuePositionsTest {
 
     @Test
     @Tag("slow")
-    void position_count_does_not_scan_whole_backlog() {
+    void finding_a_queue_position_does_not_scan_the_whole_queue() {
         long front = store.accepted();
         store.queueCopiesOf(front, 31_999);
         store.asOwner("ANALYZE TABLE refund_jobs");

@@ -140,7 +140,7 @@ class RefundSearchTest {
     }
 
     @Test
-    void finds_payment_by_caller_or_provider_id() {
+    void finds_a_payment_by_our_id_or_by_its_id_at_the_provider() {
         assertThat(search.paymentsMatchingText("pay-3"))
                 .hasSize(2)
                 .isEqualTo(search.paymentsMatchingText("3"))

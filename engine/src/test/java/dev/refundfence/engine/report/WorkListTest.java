@@ -57,7 +57,7 @@ class WorkListTest {
     }
 
     @Test
-    void counts_recent_sends_by_hour_and_outcome() {
+    void provider_calls_are_counted_by_hour_and_outcome() {
         for (String call : List.of("0 succeeded", "0 unknown", "0 declined", "5 not_sent", "25 unknown")) {
             store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL %s HOUR, outcome = '%s'"
                             .formatted((Object[]) call.split(" "))

@@ -134,7 +134,7 @@ class ActualRefundAmountTest {
     }
 
     @Test
-    void failure_webhook_is_kept_when_operators_mark_the_refund_as_paid() {
+    void marking_a_refund_as_paid_does_not_erase_a_reported_failure() {
         long job = desk.inReview();
         store.storeWebhook(job, new Failed("pr-" + job, "returned"), false);
         store.moveToReview(store.claimed(job));

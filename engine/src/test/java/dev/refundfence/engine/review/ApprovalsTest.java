@@ -121,7 +121,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void rejection_is_temporary_if_an_unapproved_refund_has_reserved_the_balance() {
+    void request_is_rejected_only_temporarily_if_an_unapproved_refund_holds_the_balance() {
         String payment = store.rows.job(job).getPaymentId();
         ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
@@ -150,7 +150,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void approval_does_not_count_refund_toward_daily_limit_again() {
+    void refund_requested_by_a_caller_can_be_approved_even_if_the_daily_limit_is_reached() {
         RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
 
         assertThat(new Approver(store.transactions, dailyLimit(1), StoreFixture.STAFF)
@@ -237,7 +237,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void refund_changed_while_awaiting_approval_needs_new_approval_request() {
+    void approval_fails_if_the_payment_id_changed_after_the_page_was_loaded() {
         store.asOwner("UPDATE payments SET provider_payment_id = 'another'");
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
@@ -296,7 +296,7 @@ class ApprovalsTest {
     }
 
     @Test
-    void rejection_frees_the_amount_and_is_final() {
+    void rejected_refund_cannot_be_approved_afterwards() {
         assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("rejected");
 
         assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("rejected");

@@ -113,7 +113,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void move_cannot_overwrite_existing_payment() {
+    void moving_a_payment_to_another_caller_cannot_overwrite_an_existing_payment() {
         long move = desk.waiting(move());
         var other = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "other-debit");
         store.paymentIntake.register(new Payment(OUTLET, payment, other, new Money(500, "EUR")));

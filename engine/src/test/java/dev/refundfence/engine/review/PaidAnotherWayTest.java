@@ -92,7 +92,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void cancelled_or_rejected_refund_allows_no_manual_payout() {
+    void cancelled_or_rejected_refund_cannot_be_paid_manually() {
         ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
         store.refundIntake.accept(tooMuch);
         long cancelled = store.accepted();
@@ -151,7 +151,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void proposed_manual_payout_stays_in_review_when_the_provider_pays_the_refund() {
+    void manual_payout_cannot_be_approved_once_the_provider_has_paid_the_refund() {
         long job = desk.failed();
         long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
 

@@ -34,7 +34,7 @@ class PaymentDecisionsTest {
     private final String payment = store.payment();
 
     @Test
-    void refundable_balance_is_restored_when_operators_dismiss_unconfirmed_dashboard_refund() {
+    void dismissing_an_unconfirmed_dashboard_refund_restores_the_refundable_balance() {
         Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
@@ -47,7 +47,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void operators_can_undo_dismissal_of_dashboard_refund_only_once() {
+    void operators_can_restore_a_dashboard_refund_that_they_dismissed() {
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 700, true));
         desk.outside(payment, 100, false);
         desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
@@ -75,7 +75,7 @@ class PaymentDecisionsTest {
     }
 
     @Test
-    void operators_can_record_that_a_successful_refund_was_returned() {
+    void operators_can_record_that_the_bank_returned_a_refund() {
         long job = desk.succeeded();
         Details booked = ProposalDetails.ofOutflow(
                 store.reviewState(job).outflows().getFirst().id());

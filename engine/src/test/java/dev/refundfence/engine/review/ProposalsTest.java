@@ -293,7 +293,7 @@ class ProposalsTest {
     }
 
     @Test
-    void proposal_is_rejected_if_its_version_token_belongs_to_another_refund() {
+    void proposal_is_rejected_if_it_is_based_on_the_review_of_a_different_refund() {
         Proposal mine = desk.proposal(job, LOOK_UP_AGAIN);
         Subject other = new Subject.OfRefund(store.rows.key(desk.inReview()));
 
@@ -303,7 +303,7 @@ class ProposalsTest {
     }
 
     @Test
-    void unknown_refund_payment_or_proposal_is_not_found() {
+    void unknown_ids_are_reported_as_not_found() {
         Subject refund = new Subject.OfRefund(new RefundKey(StoreFixture.SHOP, new OperationKey("nobody-asked")));
         Subject payment = new Subject.OfPayment(new Caller("another"), desk.paymentOf(job));
         Justification grounds = new Justification("ticket 7", "seen");

@@ -109,7 +109,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void approval_fails_if_another_refund_got_same_provider_id_meanwhile() {
+    void approval_fails_if_it_would_give_two_refunds_the_same_id_at_the_provider() {
         long job = desk.inReview();
         long other = desk.inReview();
         long waiting =
@@ -200,7 +200,7 @@ class ResolutionsTest {
     }
 
     @Test
-    void refund_returns_to_review_if_the_dashboard_refund_that_replaced_it_is_dismissed() {
+    void refund_closed_as_already_paid_needs_review_again_if_the_evidence_is_dismissed() {
         long job = possibleDuplicate();
         String payment = desk.paymentOf(job);
         Details external = ProposalDetails.ofOutflow(

@@ -126,7 +126,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void new_refunds_and_manual_reviews_count_toward_one_daily_limit() {
+    void requesting_and_resolving_refunds_count_toward_the_same_daily_limit() {
         refund(payment, 5_000);
         refund(store.payment(), 5_000);
         decide(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED));
@@ -188,7 +188,7 @@ class SingleOperatorLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"10000, alone", "0, waits"})
-    void manual_payout_needs_approval_unless_the_provider_confirms_the_balance(long capturedMinor, String expected) {
+    void manual_payout_needs_approval_if_the_provider_shows_too_little_left_to_refund(long capturedMinor, String expected) {
         List<Long> balancesDuringRead = new ArrayList<>();
         var reading = new Resolutions(
                 store.transactions,
@@ -245,7 +245,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void cancelled_refund_counts_only_toward_the_daily_limit() {
+    void cancelled_refund_counts_toward_the_daily_limit_but_not_the_limit_per_payment() {
         ValidRefundRequest mistyped = seen(payment, 4_500);
         intake.accept(mistyped, new Requester.Operator("ann"));
         store.cancels.cancelAsOperator(mistyped.key(), "ann");
@@ -353,7 +353,7 @@ class SingleOperatorLimitsTest {
     }
 
     @Test
-    void operator_cannot_avoid_approval_by_understating_large_refunds_amount() {
+    void operator_cannot_avoid_approval_by_understating_an_amount() {
         ValidRefundRequest large = StoreFixture.request(payment, 5_001);
         intake.accept(large);
         long job =

@@ -69,7 +69,7 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void dispute_won_during_a_lookup_is_still_recorded_as_won() {
+    void outdated_lookup_does_not_change_a_won_dispute_back_to_lost() {
         report(Dispute.Status.LOST, 0);
         disputes = List.of(dispute(Dispute.Status.LOST));
         duringRead = () -> {

@@ -81,7 +81,7 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void closing_a_dispute_as_lost_flags_a_chargeback_that_may_be_counted_twice() {
+    void chargeback_is_flagged_as_a_possible_duplicate_when_operators_close_a_dispute_as_lost() {
         store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
 
         store.decide(closing("dp", 3_000L));

@@ -130,7 +130,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"3000, 0", "3490, 490"})
-    void refund_is_listed_as_unpaid_if_the_dashboard_refund_that_replaced_it_was_too_small(long minor, long difference) {
+    void refund_is_listed_as_unpaid_if_a_dashboard_refund_covered_only_part_of_it(long minor, long difference) {
         refundInDashboard();
         long job = requestHavingSeen(Requester.SHOP, minor, 7_000);
         refundInDashboard();
@@ -165,7 +165,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void second_dashboard_refund_can_replace_our_refund_after_the_first_one_fails() {
+    void refund_can_be_marked_as_already_paid_once_a_failed_dashboard_refund_is_redone() {
         long job = alreadyPaid(3_000);
         failDashboardRefund();
         refundInDashboard();
@@ -215,7 +215,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"SINGLE", "BULK"})
-    void possible_duplicate_is_sent_once_operators_confirm_both_are_owed(Resolutions.DecisionMode mode) {
+    void possible_duplicate_is_sent_after_operators_confirm_that_both_refunds_are_owed(Resolutions.DecisionMode mode) {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -281,7 +281,7 @@ class DuplicatesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"1500, [paid_twice]", "1499, []"})
-    void alerts_if_a_dashboard_refund_repeats_at_least_half_of_our_refund(long minor, String cases) {
+    void alerts_if_a_dashboard_refund_may_duplicate_a_refund_that_we_already_paid(long minor, String cases) {
         turn(books.accept(3_000));
 
         books.tell(provider.event(provider.make(null, minor), DashboardProvider.Form.FULL));
@@ -304,7 +304,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void alerts_if_a_failed_refund_is_replaced_both_at_the_desk_and_in_the_dashboard() {
+    void alerts_if_a_failed_refund_is_paid_both_from_the_desk_and_from_the_provider_dashboard() {
         failed();
         rejection = null;
         assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");

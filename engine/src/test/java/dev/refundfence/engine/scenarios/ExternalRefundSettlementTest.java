@@ -60,7 +60,7 @@ class ExternalRefundSettlementTest {
     }
 
     @Test
-    void settlement_file_cannot_move_a_refund_away_from_a_known_payment() {
+    void settlement_file_cannot_reassign_a_refund_to_a_different_payment() {
         String id = provider.make(null, 3_000).id;
         books.register().importLine(line(id, "unknown", "charge-unknown"));
         store.paymentIntake.register(new Payment(

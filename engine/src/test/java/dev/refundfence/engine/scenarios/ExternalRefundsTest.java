@@ -159,7 +159,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void dashboard_refund_must_match_our_refund_to_count_as_its_payout() {
+    void operators_cannot_mark_a_refund_as_paid_by_citing_an_unrelated_dashboard_refund() {
         long job = books.register().accept(3_000);
         Refund same = byHand(3_000);
         Refund larger = byHand(4_000);
@@ -185,7 +185,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void unconfirmed_refund_must_match_our_refund_to_count_as_its_payout() {
+    void operators_cannot_mark_a_refund_as_paid_by_citing_an_unrelated_unconfirmed_refund() {
         long job = books.register().accept(500);
         byHand(500);
         books.lookUp();
@@ -232,7 +232,7 @@ class ExternalRefundsTest {
     }
 
     @Test
-    void successful_response_does_not_cancel_the_check_of_a_failure_webhook() {
+    void refund_is_rechecked_if_a_failure_webhook_arrives_before_the_success_response() {
         Fence fence = store.newClaim();
         String id = "pr-" + fence.jobId();
         Reports.hint(store, new ReportedRefund(id, List.of(), null, Status.FAILED));

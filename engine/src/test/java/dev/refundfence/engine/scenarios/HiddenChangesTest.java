@@ -76,7 +76,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void checking_a_dashboard_refund_also_reveals_that_the_bank_returned_our_refund() {
+    void refund_returned_by_the_bank_is_detected_while_looking_up_a_dashboard_refund() {
         long job = books.accept(3_000);
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
@@ -87,7 +87,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void refund_reported_as_failed_is_left_out_of_the_total_we_expect_at_the_provider() {
+    void expected_refund_total_excludes_a_refund_that_a_webhook_reported_as_failed() {
         turn(books.accept(3_000));
         provider.refunds.getFirst().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));

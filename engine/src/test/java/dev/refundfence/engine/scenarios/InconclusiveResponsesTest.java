@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InconclusiveResponsesTest extends ReadablePayment {
 
     @Test
-    void failed_lookup_is_retried_if_it_suggests_that_a_refund_was_returned() {
+    void incomplete_lookup_is_retried_if_the_refunded_total_is_lower_than_expected() {
         long paid = books.accept(3_000);
         assertThat(turn(paid)).isEqualTo("succeeded");
         answer = new PaymentRead.NoResponse(
@@ -59,7 +59,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void stale_response_showing_lost_dispute_does_not_fail_refund() {
+    void outdated_report_of_a_lost_dispute_does_not_block_a_refund() {
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
         books.show(dispute(Dispute.Status.WON));
         long job = books.accept(2_000);
@@ -105,7 +105,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
 
     @ParameterizedTest
     @ValueSource(longs = {500, 3_500, 4_000})
-    void payment_is_fetched_only_if_providers_refunded_total_differs_from_ours(long total) {
+    void payment_is_fetched_only_if_the_provider_reports_an_unexpected_refunded_total(long total) {
         boolean cameBack = total == 500;
         long paid = books.accept(3_000);
         turn(paid);
@@ -147,7 +147,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void alerts_if_provider_says_id_entered_by_operator_is_not_a_refund() {
+    void alerts_if_the_provider_does_not_recognize_a_refund_id_entered_by_an_operator() {
         rejection = new ProviderOutcome.Declined("empty", ReviewReason.INSUFFICIENT_BALANCE, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -160,7 +160,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void reversed_chargeback_is_checked_with_the_provider_once_its_payment_is_registered() {
+    void chargeback_reversal_for_an_unknown_payment_is_checked_once_the_payment_is_registered() {
         String late = provider.name + "-late";
         disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
         books.importChargeback(
@@ -219,7 +219,7 @@ class InconclusiveResponsesTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_rechecked_when_its_dismissed_chargeback_moves_to_another_payment() {
+    void payment_is_rechecked_if_a_settlement_file_assigns_its_chargeback_to_another_payment() {
         books.importChargeback(
                 new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);

@@ -100,7 +100,7 @@ class LateEvidenceTest {
     }
 
     @Test
-    void unknown_refund_reduces_the_balance_even_while_our_refund_is_being_sent() {
+    void refund_made_outside_this_service_reduces_the_balance_even_while_ours_is_being_sent() {
         succeedsWhileTelling(new Succeeded("second-" + job));
 
         assertThat(store.rows.paymentOf(job).getExternalMinor()).isEqualTo(1_500);

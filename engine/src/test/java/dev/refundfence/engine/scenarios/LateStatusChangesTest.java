@@ -65,7 +65,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void checking_a_new_dashboard_refund_reveals_that_the_previous_one_failed() {
+    void failure_of_a_dashboard_refund_is_detected_when_a_new_one_is_looked_up() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
 
@@ -76,7 +76,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void new_refund_of_an_equal_amount_does_not_hide_that_the_bank_returned_a_refund() {
+    void refund_returned_by_the_bank_is_detected_even_if_the_refunded_total_is_unchanged() {
         long first = books.accept(3_000);
         turn(first);
         duringSend = () -> {
@@ -256,7 +256,7 @@ class LateStatusChangesTest extends ReadablePayment {
     }
 
     @Test
-    void dismissed_dispute_reduces_the_balance_if_it_is_lost_again() {
+    void lost_dispute_reduces_the_balance_even_if_operators_had_dismissed_it() {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
             books.show(dispute(status));
         }

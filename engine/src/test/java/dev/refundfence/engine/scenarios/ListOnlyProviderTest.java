@@ -106,7 +106,7 @@ class ListOnlyProviderTest {
         "true, false, succeeded",
         "false, false, succeeded"
     })
-    void possible_duplicate_in_a_settlement_file_causes_review_only_if_it_is_real(
+    void settlement_file_blocks_a_refund_only_if_the_provider_confirms_the_duplicate(
             boolean lists, boolean real, String end) {
         ways = lists ? ways : List.of(LookupWay.PROVIDER_ID);
         String id = real ? provider.make(null, 3_000).id : "re-false-" + provider.name;
@@ -136,7 +136,7 @@ class ListOnlyProviderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dashboard_refund_blocks_a_duplicate_even_if_it_carries_one_of_our_keys(boolean ofThisPayment) {
+    void duplicate_is_detected_even_if_the_dashboard_refund_has_one_of_our_idempotency_keys(boolean ofThisPayment) {
         String payment = ofThisPayment ? provider.name : "other-" + provider.name;
         store.paymentIntake.register(new Payment(
                 StoreFixture.SHOP,

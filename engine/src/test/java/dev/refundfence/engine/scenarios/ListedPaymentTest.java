@@ -49,7 +49,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void existing_refunds_are_fetched_if_a_declined_refund_may_already_be_paid() {
+    void dashboard_refund_is_discovered_after_the_provider_declines_our_refund() {
         hint = new PaymentHint(List.of(), new Money(0, "EUR"));
         provider.make(null, 10_000);
         rejected();
@@ -73,7 +73,7 @@ class ListedPaymentTest {
     }
 
     @Test
-    void failed_dashboard_refund_in_providers_list_is_verified_by_lookup() {
+    void dashboard_refund_is_looked_up_if_the_provider_lists_it_as_failed() {
         var outside = provider.make(null, 2_000);
         books.tell(provider.event(outside, DashboardProvider.Form.FULL));
         books.lookUp();

@@ -70,7 +70,7 @@ class LostDeclineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RESPONSE_IS_LOST", "REQUEST_IS_LOST", "REQUEST_IS_LOST RESPONSE_IS_LOST"})
-    void refund_waits_for_funds_even_if_the_response_that_declined_it_is_lost(String faults) {
+    void decline_for_insufficient_funds_is_detected_even_if_the_response_is_lost(String faults) {
         inject(faults);
 
         work();

@@ -44,7 +44,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void payment_is_polled_until_its_refunded_total_is_explained() {
+    void payment_is_polled_until_known_refunds_add_up_to_its_refunded_total() {
         hint(3_000);
         confirm(OutflowKind.UNEXPLAINED);
         answer = new PaymentRead.NoResponse(new ProviderOutcome.NotSent("busy"));
@@ -63,7 +63,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void transaction_reduces_the_balance_once_it_turns_out_to_be_a_refund() {
+    void dashboard_refund_reduces_the_balance_even_if_the_provider_first_denied_it() {
         var entry = provider.make(null, 3_000);
         showsNoRefund = true;
         books.tell(provider.event(entry, DashboardProvider.Form.FULL));
@@ -132,7 +132,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void full_chargeback_closes_a_declined_refund_as_already_paid() {
+    void declined_refund_is_not_resent_after_a_full_chargeback() {
         rejection = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
@@ -267,7 +267,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void pending_dashboard_refund_still_counts_if_the_provider_stops_showing_it() {
+    void pending_dashboard_refund_still_reduces_the_balance_if_the_provider_stops_showing_it() {
         var refund = provider.make(null, 3_000);
         change(refund, Status.PENDING);
 
@@ -278,7 +278,7 @@ class MissedProviderReportsTest extends ReadablePayment {
     }
 
     @Test
-    void alerts_if_a_refund_is_pending_again_by_the_time_its_success_response_arrives() {
+    void alerts_if_a_refund_reported_as_successful_is_actually_pending() {
         long job = books.accept(3_000);
         duringSend = () -> change(provider.refunds.getFirst(), Status.PENDING);
         assertThat(turn(job)).isEqualTo("succeeded");

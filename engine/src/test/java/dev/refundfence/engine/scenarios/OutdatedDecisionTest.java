@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutdatedDecisionTest extends ReadablePayment {
 
     @Test
-    void provider_can_correct_an_amount_that_operators_confirmed_from_a_settlement_file() {
+    void provider_can_correct_a_refund_amount_even_after_operators_confirmed_it() {
         var byHand = provider.make(null, 3_000);
         books.importLine(
                 new ReportedRefund(byHand.id, List.of(provider.name), new Money(4_000, "EUR"), Status.SUCCEEDED));

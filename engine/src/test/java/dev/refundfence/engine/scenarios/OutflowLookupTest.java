@@ -95,7 +95,7 @@ class OutflowLookupTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT", "MERCHANT_REFERENCE"})
-    void every_lookup_method_detects_that_the_bank_returned_a_refund(LookupWay way) {
+    void every_kind_of_lookup_detects_that_the_bank_returned_a_refund(LookupWay way) {
         ways = List.of(way);
         long job = comesBack();
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
@@ -186,7 +186,7 @@ class OutflowLookupTest {
     }
 
     @Test
-    void unlisted_refund_is_found_by_the_id_in_its_webhook() {
+    void refund_that_the_provider_does_not_list_is_found_by_the_id_in_its_webhook() {
         listHidesAll = true;
         scripted = DashboardProvider.silence();
         long job = books.accept(3_000);

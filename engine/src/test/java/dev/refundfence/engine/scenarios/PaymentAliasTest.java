@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PaymentAliasTest extends PaymentWithAPast {
 
     @Test
-    void search_by_charge_id_hides_payments_of_other_callers() {
+    void search_hides_payments_that_the_operator_is_not_allowed_to_see() {
         ask("first", 1_000, payment(charge, null));
         ask("second", 2_000, payment(charge, null));
 

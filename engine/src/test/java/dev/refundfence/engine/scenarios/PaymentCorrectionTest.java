@@ -171,7 +171,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void retry_needs_review_if_the_refund_succeeds_under_the_old_payment_id() {
+    void retry_needs_review_if_the_original_refund_succeeds_under_the_wrong_payment_id() {
         DashboardProvider.Refund rejected = rejectedLater();
         correct(10_000);
         long again = accepted("again", 3_000);
@@ -291,7 +291,7 @@ class PaymentCorrectionTest extends PaymentWithAPast {
     }
 
     @Test
-    void payment_id_cannot_be_corrected_once_a_request_has_named_it_explicitly() {
+    void provider_payment_id_cannot_be_corrected_once_a_refund_request_has_included_it() {
         String wrong = key("wrong");
         registrations.register(payment(wrong, euros(10_000)));
         assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))

@@ -60,7 +60,7 @@ class PaymentReadComparisonTest extends ReadablePayment {
     }
 
     @Test
-    void dashboard_refund_stays_unconfirmed_if_a_webhook_says_that_it_failed() {
+    void dashboard_refund_is_rechecked_if_a_webhook_and_the_provider_api_disagree() {
         provider.make(null, 100);
         var doubted = provider.make(null, 200);
         books.tell(provider.event("failed", doubted, Status.FAILED, DashboardProvider.Form.FULL));

@@ -104,7 +104,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refund_is_not_resent_if_fetching_payment_reveals_dashboard_refund() {
+    void refund_is_not_resent_if_we_discover_a_dashboard_refund() {
         long job = books.accept(3_000);
         losesRequests = true;
         turn(job);
@@ -118,7 +118,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refund_is_not_sent_if_fetching_payment_reveals_dashboard_refund() {
+    void refund_is_not_sent_if_we_discover_a_dashboard_refund() {
         provider.make(null, 2_000);
         long job = books.accept(3_000);
 
@@ -142,7 +142,7 @@ class PaymentReadTest {
 
     @ParameterizedTest
     @CsvSource({"500, succeeded", "1500, manual_review possible_duplicate", "10000, paid_another_way dispute_lost"})
-    void chargeback_found_before_send_reduces_refundable_balance(long lostMinor, String result) {
+    void chargeback_found_just_before_sending_reduces_the_refundable_balance(long lostMinor, String result) {
         disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(lostMinor, "EUR"), null));
 
         assertThat(turn(books.accept(3_000))).isEqualTo(result);
@@ -164,7 +164,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void failure_to_fetch_payment_delays_send_and_honors_retry_after() {
+    void refund_waits_as_long_as_the_provider_asks_if_the_payment_cannot_be_fetched() {
         answer = new PaymentRead.NoResponse(new NotSent("busy", Duration.ofMinutes(5)));
         long job = books.accept(3_000);
 
@@ -214,7 +214,7 @@ class PaymentReadTest {
     }
 
     @Test
-    void refund_waits_while_the_provider_reports_more_refunded_than_we_can_explain() {
+    void refund_waits_while_the_provider_reports_an_unexplained_refunded_total() {
         hint(new Money(2_000, "EUR"));
         answer = new PaymentRead.NoResponse(new NotSent("busy"));
         books.lookUp();

@@ -172,7 +172,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void returned_refund_prevents_erasure_until_an_operator_handles_it() {
+    void refund_that_bounced_prevents_erasure_until_an_operator_handles_it() {
         ValidRefundRequest refund = paid();
         long job = store.returned(store.rows.jobId(refund.key()));
 
@@ -235,7 +235,7 @@ class PersonalDataEraserTest {
     }
 
     @Test
-    void erases_a_malformed_batch_row_only_if_it_names_the_requested_payment() {
+    void malformed_batch_row_is_erased_together_with_the_data_of_its_payment() {
         String payment = store.payment();
         Iterator<BatchLine> lines = Stream.of(payment, payment + "0")
                 .<BatchLine>map(id ->

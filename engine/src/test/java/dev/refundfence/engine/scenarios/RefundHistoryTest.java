@@ -47,7 +47,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_is_not_sent_if_the_request_shows_that_it_was_already_paid() {
+    void refund_is_not_sent_if_the_caller_lists_it_among_past_refunds() {
         assertIsAnsweredAsPaid(ask("old", 3_000, payment(charge, null, whole)));
     }
 
@@ -79,7 +79,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void registering_payment_again_without_history_keeps_imported_refunds() {
+    void registering_a_payment_again_keeps_its_imported_refunds() {
         register(whole);
         register();
 
@@ -98,7 +98,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void imported_refund_without_an_operation_key_cannot_rule_out_a_duplicate() {
+    void possible_duplicate_still_needs_review_if_the_imported_refund_has_no_key() {
         isReadable = false;
         register();
         long job = accepted("new", 3_000);
@@ -136,7 +136,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_paid_by_old_system_is_not_sent_despite_approval() {
+    void refund_paid_by_the_old_system_is_not_sent_even_if_operators_approved_it() {
         register();
         long job = accepted("old", 3_000);
         assertThat(work(job)).isEqualTo("manual_review");
@@ -170,7 +170,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejects_an_import_that_could_hide_a_dashboard_refund() {
+    void import_needs_a_refund_id_if_it_could_be_confused_with_a_dashboard_refund() {
         isReadable = false;
         register();
         store.cancels.cancel(store.rows.key(accepted("cancelled", 3_000)));
@@ -225,7 +225,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void operator_is_alerted_if_old_system_and_we_paid_same_refund() {
+    void operator_is_alerted_if_an_import_reveals_that_a_refund_was_paid_twice() {
         isReadable = false;
         register();
         work(accepted("old", 3_000));
@@ -248,7 +248,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void imported_refund_reduces_the_balance_even_if_our_duplicate_of_it_failed() {
+    void imported_refund_reduces_the_balance_even_if_our_refund_with_the_same_key_failed() {
         isReadable = false;
         register();
         work(accepted("old", 3_000));
@@ -323,7 +323,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void rejected_refund_import_leaves_captured_amount_unchanged() {
+    void rejected_import_does_not_change_the_amount_of_the_payment() {
         registrations.register(payment(id, euros(4_000)));
 
         assertIsInvalid("lists no such", new EarlierRefund(500, null, null, null));
@@ -341,7 +341,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void another_caller_cannot_access_payment_by_charge_id() {
+    void caller_cannot_take_over_the_payment_of_another_caller() {
         register();
         var theirs = new ValidPaymentRequest(new Caller("stranger"), charge, at(charge), euros(99_999), List.of(whole));
 
@@ -417,7 +417,7 @@ class RefundHistoryTest extends PaymentWithAPast {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void imported_manual_payout_and_equal_provider_refund_both_reduce_balance(boolean hasKey) {
+    void manual_payout_is_counted_separately_from_a_refund_of_the_same_amount(boolean hasKey) {
         var transfer = new EarlierRefund(3_000, null, null, hasKey ? key("transfer") : null, true);
         register(transfer);
         register(transfer, whole);
@@ -488,7 +488,7 @@ class RefundHistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void refund_imported_without_a_key_cannot_be_reimported_as_a_manual_payout() {
+    void imported_refund_cannot_be_changed_into_a_manual_payout_if_it_has_no_key() {
         isReadable = false;
         register(new EarlierRefund(3_000, LONG_AGO, null, null));
 

@@ -60,7 +60,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void retry_waits_if_a_settlement_file_shows_a_refund_without_a_payment_id() {
+    void refund_waits_if_a_settlement_file_reveals_a_possible_duplicate() {
         failed();
         rejection = null;
         long retry = books.accept(3_000);
@@ -75,7 +75,7 @@ class RefundWithoutPaymentIdTest extends ReadablePayment {
     }
 
     @Test
-    void webhook_without_a_payment_id_delays_refunds_while_provider_data_may_be_stale() {
+    void webhook_without_a_payment_id_temporarily_delays_refunds() {
         visibilityDelay = Duration.ofHours(1);
         books.tell(ProviderEvent.changed("thin-" + provider.name, "re-foreign-" + provider.name));
         long job = books.accept(3_000);

@@ -48,7 +48,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void detects_second_refund_with_same_key_as_our_pending_refund() {
+    void detects_a_duplicate_of_our_pending_refund_at_the_provider() {
         pends = true;
         long job = books.accept(3_000);
         turn(job);
@@ -161,7 +161,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void webhook_corrects_a_refund_id_that_an_operator_entered_on_the_wrong_payment() {
+    void operator_is_alerted_if_a_webhook_shows_that_they_entered_a_wrong_refund_id() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);
@@ -188,7 +188,7 @@ class RefundedInDashboardTest extends ReadablePayment {
     }
 
     @Test
-    void refund_paid_through_the_dashboard_is_marked_returned_if_it_then_fails() {
+    void refund_no_longer_counts_as_paid_if_the_dashboard_refund_that_paid_it_fails() {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);

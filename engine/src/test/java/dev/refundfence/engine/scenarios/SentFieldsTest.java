@@ -85,7 +85,7 @@ class SentFieldsTest {
             true,  ,      false, true,
             false, true,  true,  true, true
             """)
-    void provider_fields_in_request_override_account_settings(
+    void stripe_options_in_the_request_override_the_account_settings(
             String settings, Boolean transfer, Boolean fee, String sentTransfer, String sentFee) {
         RealAdapter account = atStripe(Map.of("reverse-transfer", settings, "refund-application-fee", settings));
 
@@ -98,7 +98,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"'', true, 500, true", "false, true, 500, true", "true, false, 500, ", "'', true, 0, "})
-    void request_field_decides_whether_stripe_refunds_application_fee(
+    void caller_can_choose_whether_stripe_refunds_the_application_fee(
             String setting, boolean field, long fee, String sent) {
         String direct = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.captureDirectCharge("acct_club", direct, 10_000, "EUR", fee);
@@ -245,7 +245,7 @@ class SentFieldsTest {
     // What a key and an approval cover
 
     @Test
-    void conflicting_request_is_still_detected_after_personal_data_is_erased() {
+    void reusing_a_key_for_a_different_request_is_detected_even_after_data_erasure() {
         long job = sending.accept(request(GUEST, REVERSAL));
         sending.turn(job);
         assertThat(stripe.events().getLast()).as("Stripe's echo").contains("Miller");
@@ -276,7 +276,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void caller_may_add_metadata_when_repeating_request_made_by_operator() {
+    void request_does_not_conflict_with_one_from_an_operator_if_it_only_adds_metadata() {
         sending.intake.accept(request(Map.of(), REVERSAL), new Requester.Operator("ann"));
 
         assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(IntakeResult.AlreadyAccepted.class);
@@ -284,7 +284,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void repeated_request_for_imported_refund_may_have_different_fields() {
+    void request_for_an_imported_refund_is_accepted_whatever_its_metadata_and_options() {
         long job = plain.accept(request(GUEST, Map.of()));
         // A refund that a caller has declared as history is stored like this.
         store.asOwner("UPDATE refund_jobs SET sent_fields_hash = NULL WHERE id = " + job);
@@ -295,7 +295,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
-    void changing_metadata_or_provider_fields_requires_new_approval(String change) {
+    void changing_the_metadata_or_options_of_a_refund_requires_a_new_approval(String change) {
         long job = ((IntakeResult.Accepted)
                         sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
                 .refund()
@@ -318,7 +318,7 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void operators_can_resend_a_declined_refund_without_reversing_the_transfer_to_the_seller(boolean isReversedAlready) {
+    void operators_can_resend_a_declined_refund_without_taking_money_from_the_seller(boolean isReversedAlready) {
         if (isReversedAlready) {
             stripe.reverseTransfer(payment);
         } else {
@@ -364,7 +364,7 @@ class SentFieldsTest {
     }
 
     @Test
-    void skipping_the_transfer_reversal_is_not_offered_if_no_reversal_was_requested() {
+    void resending_without_debiting_the_seller_is_not_offered_if_it_would_change_nothing() {
         stripe.rejectNext(payment, "\"code\":\"a_new_code\"");
         long job = sending.accept(request(Map.of("note", "&reverse_transfer=true"), flags(false, null)));
         sending.turn(job);

@@ -16,7 +16,7 @@ class SimultaneousDisputeEventsTest extends ReadablePayment {
 
     @ParameterizedTest
     @EnumSource(names = {"WON", "LOST"})
-    void provider_decides_dispute_status_when_two_webhooks_have_same_timestamp(Dispute.Status result) {
+    void dispute_status_is_fetched_from_the_provider_if_simultaneous_webhooks_disagree(Dispute.Status result) {
         long job = books.accept(3_000);
         Instant second = Instant.parse("2026-01-01T00:00:00Z");
         List<String> payment = List.of(provider.name);

@@ -39,7 +39,7 @@ class UnconfirmedBalanceTest {
     }
 
     @Test
-    void confirmed_dashboard_refund_makes_a_full_refund_exceed_the_balance() {
+    void full_refund_is_rejected_after_the_provider_confirms_a_dashboard_refund() {
         books.tell(provider.event(reported, Form.FULL));
         books.lookUp();
 

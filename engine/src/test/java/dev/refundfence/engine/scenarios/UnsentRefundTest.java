@@ -27,7 +27,7 @@ class UnsentRefundTest {
     private final Worker worker = new Worker(STORE.pool, provider);
 
     @Test
-    void never_sent_refund_is_sent_even_if_lookup_is_inconclusive() {
+    void inconclusive_lookup_does_not_block_a_refund_that_was_never_sent() {
         assertThat(nextAfterAnUnansweredLookup(STORE.newClaim(), null)).isEqualTo(NextAction.SEND);
     }
 

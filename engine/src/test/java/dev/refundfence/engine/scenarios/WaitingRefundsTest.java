@@ -74,7 +74,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_is_sent_if_the_conflicting_dashboard_refund_fails_just_before_review() {
+    void refund_skips_review_if_the_conflicting_dashboard_refund_has_just_failed() {
         long job = books.accept(3_000);
         refundInDashboard();
 
@@ -96,7 +96,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void much_smaller_refund_on_the_payment_does_not_keep_a_refund_in_review() {
+    void much_smaller_refund_is_not_treated_as_a_possible_duplicate() {
         turn(books.askAsOperator(500));
         long job = inReviewBesideDashboardRefund(3_000);
 
@@ -125,7 +125,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void successful_capture_unblocks_a_refund_even_after_operators_confirmed_a_failed_capture() {
+    void refund_of_a_payment_marked_as_uncollected_is_sent_once_the_payment_is_collected() {
         long job = waitingAfterFailedCapture();
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
 
@@ -167,7 +167,7 @@ class WaitingRefundsTest extends ReadablePayment {
     }
 
     @Test
-    void refund_in_review_is_closed_as_paid_after_full_chargeback() {
+    void full_chargeback_closes_a_refund_that_is_waiting_for_review() {
         rejection = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
         long job = books.accept(3_000);
         turn(job);

@@ -43,7 +43,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void new_payment_is_checked_with_the_provider_if_settlement_rows_disagree_about_it() {
+    void newly_registered_payment_is_fetched_if_settlement_rows_about_it_conflict() {
         books.importLine(line(provider.name, Status.SUCCEEDED));
         books.importLine(line(late, Status.SUCCEEDED));
 
@@ -63,7 +63,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void settlement_row_without_a_payment_id_does_not_detach_a_refund_from_its_payment() {
+    void refund_still_reduces_the_balance_after_a_settlement_row_omits_its_payment_id() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(new ReportedRefund(id, List.of("charge-" + late), THIRTY, Status.SUCCEEDED));
 
@@ -98,7 +98,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_if_a_settlement_row_links_a_charge_to_an_unknown_payment() {
+    void provider_is_queried_if_a_settlement_row_lists_a_refund_under_an_unknown_payment() {
         books.importLine(line(late, Status.SUCCEEDED));
         books.importLine(
                 new ReportedRefund(id, List.of("wrong-" + provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
@@ -109,7 +109,7 @@ class WrongSettlementLinesTest extends ReadablePayment {
     }
 
     @Test
-    void provider_is_queried_if_a_settlement_row_links_a_charge_to_the_wrong_payment() {
+    void provider_is_queried_if_a_settlement_row_lists_a_refund_under_the_wrong_payment() {
         register(late);
         books.importLine(new ReportedRefund(id, List.of(provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
 

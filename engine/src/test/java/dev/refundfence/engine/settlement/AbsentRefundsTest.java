@@ -23,7 +23,7 @@ class AbsentRefundsTest {
 
     @ParameterizedTest
     @CsvSource({"re_, NULL, 1", ParsedRefund.LOCAL_ID_PREFIX + ", NULL, 0", "re_, \"acct_club\", 0"})
-    void refund_is_reported_missing_only_if_it_could_appear_in_the_settlement_file(
+    void refund_is_reported_missing_only_if_the_settlement_file_should_list_it(
             String prefix, String seller, int missing) {
         Fence fence = store.newStartedSend();
         store.rows.execute("UPDATE payments SET seller = " + seller);

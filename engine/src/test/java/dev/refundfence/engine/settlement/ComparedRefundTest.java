@@ -15,7 +15,7 @@ class ComparedRefundTest {
     private static final Money AMOUNT = new Money(4_500, "EUR");
 
     @Test
-    void refund_paid_twice_needs_attention_unless_the_duplicate_was_returned() {
+    void refund_paid_twice_needs_attention_unless_the_extra_money_came_back() {
         assertThat(compared(Status.SUCCEEDED).difference()).isEqualTo(DifferenceKind.TWICE);
 
         ComparedRefund returned = compared(Status.SUCCEEDED, Status.RETURNED);

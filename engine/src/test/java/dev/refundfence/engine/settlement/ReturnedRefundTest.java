@@ -27,7 +27,7 @@ class ReturnedRefundTest {
     private final long job = PaidAnotherWayTest.paid(store, RefundState.RETURNED);
 
     @Test
-    void refund_that_was_paid_and_then_returned_is_not_a_discrepancy() {
+    void refund_that_was_paid_and_then_bounced_is_not_a_discrepancy() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED), line(2, Status.RETURNED));
 
         assertThat(statement.open()).isZero();
@@ -39,7 +39,7 @@ class ReturnedRefundTest {
     }
 
     @Test
-    void returned_refund_matches_a_settlement_file_written_before_the_money_came_back() {
+    void settlement_file_written_before_a_refund_bounced_still_matches_our_records() {
         Statement statement = statementOf(line(1, Status.SUCCEEDED));
 
         assertThat(statement.differences())

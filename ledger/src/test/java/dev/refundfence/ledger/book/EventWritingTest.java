@@ -39,7 +39,7 @@ class EventWritingTest {
     }
 
     @Test
-    void event_is_written_when_refund_finishes_and_when_it_is_returned() {
+    void webhook_is_queued_when_a_refund_succeeds_and_again_when_it_is_reversed() {
         shop.book(shop.debit("pay-1", 500));
         EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
         ledger.book().bookOnce(refund, RefundTiming.PENDING);

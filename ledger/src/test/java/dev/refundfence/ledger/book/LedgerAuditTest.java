@@ -72,7 +72,7 @@ class LedgerAuditTest {
     }
 
     @Test
-    void detects_settlement_whose_debit_is_not_marked_settled() throws SQLException {
+    void detects_a_settled_debit_that_is_not_marked_as_settled() throws SQLException {
         damage("UPDATE wallet_tx SET settled_at = NULL WHERE tx_id = 'pay-4'");
         assertFound("settlements of a debit: " + shop.caller() + "/pay-4 is stored as 0, but the entries give 1");
     }
@@ -84,7 +84,7 @@ class LedgerAuditTest {
     }
 
     @Test
-    void detects_settlement_in_wrong_wallet() throws SQLException {
+    void detects_a_settlement_recorded_in_a_different_wallet_than_its_debit() throws SQLException {
         shop.open("other", "TWD", 0);
         damage("UPDATE wallet_tx SET account_id = 'other' WHERE tx_id = 'settle-4'");
         assertFound("ref_tx of an entry: " + shop.caller()

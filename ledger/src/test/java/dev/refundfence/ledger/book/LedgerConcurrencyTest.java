@@ -207,7 +207,7 @@ class LedgerConcurrencyTest {
     }
 
     @Test
-    void duplicate_request_gets_the_final_status_of_a_refund_that_is_just_finishing() throws Exception {
+    void duplicate_request_waits_for_a_concurrent_status_change_and_sees_the_new_status() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);

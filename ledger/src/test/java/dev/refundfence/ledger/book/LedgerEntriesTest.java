@@ -111,7 +111,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void refund_result_includes_its_amount_and_original_debit() {
+    void result_of_a_refund_includes_its_amount_and_the_id_of_the_debit() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
         shop.book(shop.refund("refund-1", "pay-1", 300));
@@ -131,7 +131,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void refunding_rejected_debit_returns_nothing_to_refund() {
+    void rejected_debit_cannot_be_refunded() {
         Shop shop = shop(100);
         shop.book(shop.debit("pay-1", 500));
         assertThat(shop.status(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Status.NOTHING_TO_REFUND);
@@ -155,7 +155,7 @@ class LedgerEntriesTest {
     }
 
     @Test
-    void second_refund_of_cancelled_debit_returns_nothing_to_refund() {
+    void cancelled_debit_cannot_be_refunded() {
         Shop shop = shop(1000);
         EntryResult first = shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 300))).isEqualTo(Status.NOTHING_TO_REFUND);

@@ -68,7 +68,7 @@ class RulesTest {
     }
 
     @Test
-    void moving_characters_between_fields_changes_the_request_hash() {
+    void request_hash_differs_even_if_the_fields_concatenate_to_the_same_text() {
         assertThat(debit(new Movement("w1", 12, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w", 112, "TWD")).hash())
                 .isNotEqualTo(debit(new Movement("w11", 2, "TWD")).hash());

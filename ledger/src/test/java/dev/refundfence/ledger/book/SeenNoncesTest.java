@@ -33,7 +33,7 @@ class SeenNoncesTest {
     }
 
     @Test
-    void pruning_deletes_all_expired_nonces_even_beyond_one_batch() throws SQLException {
+    void pruning_deletes_all_expired_nonces_even_if_there_are_over_a_thousand() throws SQLException {
         try (Connection session = ledger.session();
                 PreparedStatement rows = session.prepareStatement("INSERT INTO request_nonces VALUES ('" + caller
                         + "', '/p', ?, UTC_TIMESTAMP(6) - INTERVAL 400 SECOND)")) {

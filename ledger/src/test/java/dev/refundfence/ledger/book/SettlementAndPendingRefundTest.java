@@ -62,7 +62,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void refund_of_settled_debit_is_rejected_also_on_retry() {
+    void settled_debit_cannot_be_refunded() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
         EntryResult rejected = shop.book(shop.refund("refund-1", "pay-1", 100));
@@ -73,7 +73,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void settlement_of_refunded_debit_is_rejected_also_on_retry() {
+    void refunded_debit_cannot_be_settled() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 1));
         EntryResult rejected = shop.book(shop.settlement("settle-1", "pay-1"));
@@ -92,7 +92,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void settling_rejected_or_cancelled_debit_returns_nothing_to_settle() {
+    void rejected_or_cancelled_debit_cannot_be_settled() {
         Shop shop = shop();
         shop.book(shop.debit("pay-2", 5000));
         shop.book(shop.refund("refund-3", "pay-3", 100));
@@ -112,7 +112,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void settlement_must_reference_debit() {
+    void only_a_debit_can_be_settled() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 100));
         assertThat(shop.rejection(shop.settlement("settle-1", "refund-1"))).isEqualTo(Reason.REF_TX_INVALID);
@@ -181,7 +181,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void refund_that_moves_no_money_is_never_pending() {
+    void refund_that_has_nothing_to_pay_finishes_immediately() {
         Shop shop = shop();
         assertThat(shop.bookPending("refund-1", "pay-1", 501).status()).isEqualTo(Status.EXCEEDS_REFUNDABLE);
         EntryResult tombstone = shop.bookPending("refund-2", "pay-2", 100);
@@ -207,7 +207,7 @@ class SettlementAndPendingRefundTest {
     }
 
     @Test
-    void returned_refund_makes_debit_refundable_again() {
+    void reversing_a_refund_makes_the_debit_refundable_again() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 500));
         EntryResult returned = made(shop.returnRefund("refund-1"));

@@ -46,7 +46,7 @@ class StateTableTest {
     }
 
     @Test
-    void new_ledger_entry_cannot_start_in_returned_status() {
+    void new_ledger_entry_cannot_start_as_already_reversed() {
         assertThatThrownBy(() -> StateTable.ENTRIES.requireAllowed(null, Cause.RETURN, Status.RETURNED))
                 .hasMessage("no transition of an entry from nothing by RETURN to RETURNED");
     }
@@ -67,7 +67,7 @@ class StateTableTest {
     }
 
     @Test
-    void state_table_covers_every_status_and_every_cause_of_change() {
+    void state_table_covers_every_status_and_every_trigger() {
         assertThat(StateTable.ENTRIES.allowedChanges())
                 .extracting(AllowedChange::to)
                 .containsAll(EnumSet.allOf(Status.class));

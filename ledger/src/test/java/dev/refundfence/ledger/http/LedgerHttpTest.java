@@ -17,7 +17,7 @@ class LedgerHttpTest {
     private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
 
     @Test
-    void debit_response_includes_fields_that_caller_needs_to_verify_it() {
+    void debit_response_has_exactly_the_expected_json_fields() {
         Response response = caller.debit("pay-1", 300);
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.type()).isEqualTo("application/json");
@@ -28,7 +28,7 @@ class LedgerHttpTest {
     }
 
     @Test
-    void refund_response_includes_debit_and_amount() {
+    void refund_response_includes_the_id_of_the_debit_and_the_refunded_amount() {
         caller.debit("pay-1", 300);
         Response response = caller.refund("refund-1", "pay-1", 100);
         assertThat(response.status()).isEqualTo(200);

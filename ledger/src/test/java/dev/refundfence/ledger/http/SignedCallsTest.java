@@ -87,7 +87,7 @@ class SignedCallsTest {
     }
 
     @Test
-    void invalid_request_still_uses_up_its_signature() {
+    void signature_cannot_be_reused_even_after_an_invalid_request() {
         HttpRequest.Builder wrong = caller.signed("POST", DEBITS, "pay-1", "{");
         assertThat(LedgerClient.send(wrong).code()).isEqualTo("body_invalid");
         rejected(wrong, "replayed_request");

@@ -246,7 +246,7 @@ class SignatureTest {
     }
 
     @Test
-    void rejects_caller_configured_with_no_secret_or_more_than_two() {
+    void each_caller_must_have_one_or_two_secrets() {
         assertThatThrownBy(() -> new SignatureVerifier(Map.of("shop", List.of()), WINDOW))
                 .hasMessageContaining("shop");
         assertThatThrownBy(() -> new SignatureVerifier(Map.of("shop", List.of(SECRET, OTHER, SECRET)), WINDOW))

@@ -11,7 +11,7 @@ class WebhookSecretTest {
 
     @ParameterizedTest
     @ValueSource(ints = {24, 64})
-    void secret_has_24_to_64_bytes(int bytes) {
+    void accepts_a_secret_of_24_to_64_bytes(int bytes) {
         assertThat(WebhookSecret.decode("whsec_" + base64(bytes))).hasSize(bytes);
     }
 

@@ -76,7 +76,7 @@ class ProviderContractTest {
     }
 
     @Test
-    void polling_keeps_using_last_delay_once_schedule_runs_out() {
+    void polling_interval_stops_growing_at_one_hour() {
         assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(0))
                 .isEqualTo(Duration.ofMinutes(1));
         assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(2))

@@ -70,7 +70,7 @@ class ProviderKeyTest {
     }
 
     @Test
-    void moving_characters_from_caller_name_to_operation_key_changes_the_idempotency_key() {
+    void idempotency_keys_differ_even_if_their_inputs_concatenate_to_the_same_text() {
         assertThat(key("ab", "c", 52)).isNotEqualTo(key("a", "bc", 52));
     }
 

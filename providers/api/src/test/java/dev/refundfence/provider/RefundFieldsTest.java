@@ -18,7 +18,7 @@ class RefundFieldsTest {
             new RefundFields.ListOf(Map.of("quantity", new RefundFields.WholeNumber()), 2)));
 
     @Test
-    void rejects_provider_fields_with_unknown_name_or_wrong_type() {
+    void rejects_refund_options_with_an_unknown_name_or_a_wrong_type() {
         Map<String, Object> item = Map.of("quantity", 1);
 
         assertThat(error(Map.of("store", "abc", "items", List.of(item, item)))).isNull();
@@ -36,7 +36,7 @@ class RefundFieldsTest {
     }
 
     @Test
-    void rejects_provider_fields_with_fractional_or_null_values() {
+    void caller_cannot_pass_a_fraction_or_null_as_a_refund_option() {
         assertThatThrownBy(() -> error(Map.of("items", List.of(Map.of("quantity", 1.5)))))
                 .hasMessageStartingWith("provider_fields.items[0].quantity must be");
         assertThatThrownBy(() -> error(Collections.singletonMap("store", null)))

@@ -33,7 +33,7 @@ class RefundListSearchTest {
     }
 
     @Test
-    void provider_refund_id_identifies_refund_that_has_no_idempotency_key() {
+    void refund_without_an_idempotency_key_is_found_by_its_id() {
         assertThat(whole("re_3", nameless("re_2", 1500), nameless("re_3", 1500)))
                 .isEqualTo(new Succeeded("re_3"));
     }

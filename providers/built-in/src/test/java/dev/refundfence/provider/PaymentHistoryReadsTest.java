@@ -108,7 +108,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie"})
-    void external_refund_is_listed_and_found_by_id(String name) throws IOException {
+    void refund_made_by_another_system_can_be_listed_and_looked_up(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
@@ -123,7 +123,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
-    void reads_the_refund_id_from_a_webhook_about_a_failed_external_refund(String name) throws IOException {
+    void parses_a_failure_webhook_for_a_refund_made_by_another_system(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
         fake.failAllRefunds(payment);
@@ -174,7 +174,7 @@ class PaymentHistoryReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ch_old", "py_old"})
-    void stripe_charge_without_intent_is_refunded_directly(String charge) throws Exception {
+    void stripe_charge_can_be_refunded_even_if_it_has_no_payment_intent(String charge) throws Exception {
         start("stripe");
         fake.capture(charge, WHOLE.minor(), WHOLE.currency());
         SendRequest send = account.newSendRequest(charge, PART);
@@ -190,7 +190,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void transfer_to_seller_is_detected_on_charge_without_payment_intent() throws IOException {
+    void detects_that_a_legacy_stripe_charge_was_transferred_to_a_seller() throws IOException {
         start("stripe");
         ((FakeStripe) fake).captureDestinationCharge("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
 
@@ -198,7 +198,7 @@ class PaymentHistoryReadsTest {
     }
 
     @Test
-    void paypal_order_id_finds_payment_only_if_order_has_one_capture() throws Exception {
+    void paypal_payment_can_be_found_by_order_id_unless_the_order_has_several_payments() throws Exception {
         start("paypal");
         var paypal = (FakePayPal) fake;
         String second = paypal.paymentId(2);

@@ -87,7 +87,7 @@ class RefundLabelsTest {
     }
 
     @Test
-    void stored_request_stays_valid_after_settings_change_but_not_after_tampering() {
+    void stored_request_is_invalidated_by_tampering_but_not_by_new_settings() {
         List<TestAccount> accounts =
                 List.of(account("", ""), account("metadata.order", "true"), account("operation-key", "false"));
 

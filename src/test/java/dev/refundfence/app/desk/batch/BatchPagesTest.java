@@ -158,7 +158,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void cancelling_needs_a_new_confirmation_if_the_batch_has_just_started() {
+    void operator_must_confirm_again_to_cancel_a_batch_that_has_just_started() {
         check();
         DeskClient.Page confirmation = ann.open("/desk/batch/cancel?id=" + id);
         assertThat(bob.open(page).send("/desk/batch/approve").text()).contains("0 of 1 refunded", "Expected to finish");
@@ -171,7 +171,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void outdated_page_cannot_resume_batch_that_was_paused_again() {
+    void batch_cannot_be_resumed_from_an_outdated_page() {
         check();
         bob.open(page).send("/desk/batch/approve");
         DeskClient.Page first = pauseAs(bob);
@@ -332,7 +332,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void cancelled_lines_are_counted_and_listed() {
+    void batch_page_counts_and_lists_the_cancelled_lines() {
         long tickets = startTwelveTickets();
         var withdrawals = new Withdrawals(store.transactions);
         int submittedLine = 2;

@@ -44,7 +44,7 @@ class DeskLineIT {
     }
 
     @Test
-    void support_cancels_one_line_of_paused_batch() {
+    void operator_can_cancel_one_refund_in_a_paused_batch() {
         IntStream.rangeClosed(1, LINES)
                 .filter(n -> n != JAMAL)
                 .forEach(n -> scene.stripe.capture(DeskScene.atStripe(key(n)), 4_500, "eur"));

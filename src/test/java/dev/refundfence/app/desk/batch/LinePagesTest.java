@@ -186,7 +186,7 @@ class LinePagesTest {
     }
 
     @Test
-    void cancelling_a_batch_line_cannot_cancel_a_refund_created_outside_the_batch() {
+    void batch_page_cannot_cancel_a_refund_that_the_batch_did_not_create() {
         long other = store.accepted();
         long id = file.line(desk.key(other).operationKey().value(), payment, "", "")
                 .start();

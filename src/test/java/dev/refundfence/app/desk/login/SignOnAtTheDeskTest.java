@@ -172,7 +172,7 @@ class SignOnAtTheDeskTest {
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":7}",
                 "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":\"garbage\"}"
             })
-    void login_fails_if_identity_providers_token_response_is_malformed(String tokens) {
+    void login_fails_if_the_identity_provider_returns_a_malformed_token_response(String tokens) {
         issuer.answers.put("/token", new Answer(200, tokens));
 
         assertThat(logIn().status()).isEqualTo(401);

@@ -106,7 +106,7 @@ class DeskLookupIT {
     }
 
     @Test
-    void refund_imported_from_previous_system_is_shown_as_external() {
+    void imported_refund_is_shown_as_paid_by_another_system() {
         register("lamp-4", """
                 {"provider":"adyen","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR","earlier_refunds":[
                  {"amount_minor":3000,"operation_key":"old-1","refunded_at":"2020-03-04T05:00:00Z"},

@@ -83,7 +83,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void refund_is_not_flagged_as_a_duplicate_of_refunds_that_the_dialog_showed() {
+    void refunds_that_the_operator_has_already_seen_cause_no_duplicate_warning() {
         new ReviewFixture(desk.store).outside(payment, 3_000, true);
         long shops = desk.store.accepted(payment);
         Page dialog = dialog(payment, "5");
@@ -146,7 +146,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void small_refund_waits_for_approval_if_the_dialog_said_it_would() {
+    void small_refund_is_not_sent_at_once_if_the_dialog_said_it_needs_approval() {
         assertThat(confirm(dialog(payment, "1.00"), "alone", "false")).contains(WAITS);
     }
 
@@ -164,7 +164,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void small_manual_payout_waits_for_approval_if_the_form_said_it_would() {
+    void small_manual_payout_awaits_approval_if_the_form_said_that_approval_is_needed() {
         Page saved = paymentPage(payment)
                 .decide("/desk/payment/decide", "record_transfer", "amount", "1", "record_transfer-needs-approval", "");
 
@@ -176,7 +176,7 @@ class RefundDialogTest {
     }
 
     @Test
-    void desk_warns_against_dismissing_a_refund_that_the_provider_confirmed() {
+    void desk_warns_against_marking_a_confirmed_dashboard_refund_as_not_received() {
         new ReviewFixture(desk.store).outside(payment, 50, true);
 
         assertThat(paymentPage(payment)

@@ -80,14 +80,14 @@ class MoneyStatusTest {
     }
 
     @Test
-    void unsent_refund_is_shown_as_possibly_paid_after_a_large_chargeback() {
+    void desk_warns_that_a_large_chargeback_may_already_have_paid_the_customer() {
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 200).status()).isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status())
                 .isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
     }
 
     @Test
-    void refund_is_shown_as_unpaid_if_its_decision_was_never_approved() {
+    void refund_in_review_for_a_missing_approval_is_shown_as_unpaid() {
         assertThat(inReview(ReviewReason.DECISION_UNAPPROVED).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
     }
 
@@ -120,7 +120,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void customer_message_shows_deadline_for_bank_details() {
+    void customer_is_told_the_deadline_for_providing_bank_details() {
         String until = new BankDetailsWait(Instant.parse("2027-02-06T04:26:40Z")).reason();
         SampleRefund refund = ready().observed("reconcile", "pending", until, 1500);
 
@@ -163,7 +163,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void advice_says_whether_the_provider_confirmed_a_possible_duplicate() {
+    void desk_tells_the_operator_if_a_possible_duplicate_is_still_unconfirmed() {
         SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
@@ -176,7 +176,7 @@ class MoneyStatusTest {
     }
 
     @Test
-    void desk_does_not_promise_that_a_failed_refund_will_resume_after_a_dispute() {
+    void failed_refund_of_a_disputed_payment_is_not_shown_as_merely_delayed() {
         SampleRefund rejected = failed("exceeds_refundable").with(it -> it.isDisputed = true);
 
         assertThat(rejected.summary().when()).contains("will not be sent").doesNotContain("resume");

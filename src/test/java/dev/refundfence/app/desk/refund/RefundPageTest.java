@@ -90,7 +90,7 @@ class RefundPageTest {
 
     /** A reason that says so would contradict the status whenever an earlier send has got no response. */
     @Test
-    void review_reasons_do_not_say_whether_the_customer_was_paid() {
+    void explanation_of_why_a_refund_needs_review_never_says_whether_it_was_paid() {
         REFUNDS.values().stream()
                 .map(refund -> refund.view().cause())
                 .filter(cause -> cause != null)
@@ -110,7 +110,7 @@ class RefundPageTest {
     }
 
     @Test
-    void page_never_suggests_checking_with_the_provider_again() {
+    void suggested_next_step_is_never_to_repeat_the_provider_lookup() {
         for (ReviewReason reason : ReviewReason.values()) {
             assertThat(typical(reason).summary().nextStep())
                     .doesNotContainPattern("(?i)(ask|check with) (the provider )?again");

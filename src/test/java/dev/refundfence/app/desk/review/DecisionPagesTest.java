@@ -183,7 +183,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void outdated_decision_form_keeps_typed_text_but_clears_selection() {
+    void operator_does_not_lose_typed_text_when_a_form_is_rejected_as_outdated() {
         long refund = desk.failed();
         Page form = ann.open(desk.page("refund", refund));
         long later = store.accepted(desk.payment(refund));
@@ -255,7 +255,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void approver_is_warned_when_only_shop_reported_the_chargeback() {
+    void approver_is_warned_if_the_provider_has_not_confirmed_a_chargeback() {
         long refund = desk.failed();
         desk.store.disputes.reportLoss(StoreFixture.SHOP, desk.payment(refund), "cb", 1_500L, false);
         desk.dispute(refund, Dispute.Status.LOST);
@@ -283,7 +283,7 @@ class DecisionPagesTest {
     }
 
     @Test
-    void marking_refunds_as_failed_in_bulk_needs_second_operators_approval() {
+    void marking_refunds_as_failed_in_bulk_requires_approval() {
         long refund = store.inReview().jobId();
         String key = desk.key(refund).operationKey().value();
         Page list = ann.open("/desk/many?cause=outcome_unknown");

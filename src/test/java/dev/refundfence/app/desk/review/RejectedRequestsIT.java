@@ -42,7 +42,7 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void request_that_an_operator_dismissed_is_not_paid_when_retried() {
+    void shop_cannot_retry_a_refund_request_that_an_operator_dismissed() {
         var request = new NewRefund("rma-8841", "pay-rma-8841", new Money(3_000, "EUR"));
         assertThat(scene.shop.refunds().request(request)).isInstanceOf(Acceptance.Deferred.class);
 
@@ -69,7 +69,7 @@ class RejectedRequestsIT {
     }
 
     @Test
-    void operator_cannot_dismiss_a_request_that_the_shop_has_corrected() {
+    void invalid_refund_request_cannot_be_dismissed_once_the_shop_has_corrected_it() {
         var http = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
         scene.capture("rma-8842", CAPTURED);
         assertThat(http.post("/v1/refunds", "rma-8842", IntakeClient.refundBody("pay-rma-8842", 3_000, "USD"))

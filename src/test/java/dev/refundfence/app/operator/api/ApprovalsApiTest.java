@@ -69,7 +69,7 @@ class ApprovalsApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"vera", "removed"})
-    void refund_cannot_be_approved_after_requesting_operator_loses_role(String author) {
+    void refund_cannot_be_approved_if_the_operator_who_requested_it_has_lost_access(String author) {
         var asked = new RefundRequestService.OperatorRefund(
                 "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);

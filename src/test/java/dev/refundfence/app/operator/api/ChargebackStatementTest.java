@@ -43,7 +43,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_on_fully_refunded_payment_stays_unreconciled() throws SQLException {
+    void chargeback_on_a_fully_refunded_payment_is_a_discrepancy() throws SQLException {
         register(true);
 
         long file = upload(row("txn_r", "refund", "re_", "-47.00") + chargeback(1));
@@ -56,7 +56,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void second_chargeback_is_deducted_after_first_dispute_was_won() throws SQLException {
+    void winning_a_dispute_clears_its_chargeback_but_not_a_second_chargeback() throws SQLException {
         register(false);
 
         long file = upload(row("txn_back", "dispute_reversal", "du_", "47.00") + chargeback(1));
@@ -70,7 +70,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void new_chargeback_is_deducted_even_after_a_dispute_was_won() throws SQLException {
+    void chargeback_that_arrives_after_we_won_the_dispute_is_a_discrepancy() throws SQLException {
         register(false);
         upload(row("txn_back", "dispute_reversal", "du_", "47.00"));
         report(Dispute.Status.WON, WHOLE);
@@ -105,7 +105,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void dismissed_chargeback_reopens_only_when_new_chargeback_arrives() throws SQLException {
+    void uploading_a_file_again_does_not_reopen_a_chargeback_that_an_operator_dismissed() throws SQLException {
         register(false);
         long file = upload(chargeback(1));
 
@@ -146,7 +146,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void reversal_cannot_move_a_chargeback_to_a_different_payment() {
+    void chargeback_keeps_its_payment_id_even_if_its_reversal_has_a_different_one() {
         upload(chargeback(1));
 
         upload(row("txn_back", "dispute_reversal", "du_", "47.00")
@@ -212,7 +212,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void partly_reversed_chargeback_without_a_payment_id_is_still_a_discrepancy() {
+    void chargeback_for_an_unknown_payment_stays_a_discrepancy_if_only_partly_reversed() {
         String unnamed = HEADER.replace("payment_intent_id", "other")
                 + chargeback(1)
                 + row("txn_back", "dispute_reversal", "du_", "20.00");
@@ -221,7 +221,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_is_not_offset_by_a_reversal_listed_above_it() {
+    void reversal_does_not_cancel_out_a_chargeback_that_follows_it_in_the_file() {
         String header = HEADER.replace("payment_intent_id", "other");
         String back = row("txn_back", "dispute_reversal", "du_", "47.00");
 
@@ -251,7 +251,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void partly_reversed_chargeback_is_a_discrepancy_if_the_dispute_was_won() throws SQLException {
+    void getting_only_part_of_the_money_back_after_winning_a_dispute_is_a_discrepancy() throws SQLException {
         register(false);
         report(Dispute.Status.WON, WHOLE);
         String lines = chargeback(1)
@@ -282,7 +282,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void chargeback_is_marked_as_possibly_reversed_if_its_latest_line_is_a_reversal() throws SQLException {
+    void most_recent_line_in_the_file_decides_whether_a_chargeback_appears_reversed() throws SQLException {
         register(false);
         String lines = chargeback(1).replace("\n", ",2026-01-01 00:00:00\n")
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n")
@@ -299,7 +299,7 @@ class ChargebackStatementTest {
     }
 
     @Test
-    void bounced_refund_missing_from_our_records_is_reported_as_discrepancy() throws SQLException {
+    void unknown_refund_that_the_bank_returned_is_a_discrepancy() throws SQLException {
         register(false);
 
         assertThat(differences(upload(row("txn_back", "refund_failure", "re_", "47.00"))))

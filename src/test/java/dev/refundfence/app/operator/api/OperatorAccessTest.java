@@ -58,7 +58,7 @@ class OperatorAccessTest {
 
     @ParameterizedTest
     @MethodSource("routes")
-    void routes_reject_cross_site_requests_and_unencrypted_passwords(String method, String path) {
+    void rejects_cross_site_requests_and_logins_without_https(String method, String path) {
         String own = "http://127.0.0.1:" + fixture.port();
         for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1", own + ".evil.example")) {
             assertThat(send(method, path, "Origin", origin)).isEqualTo("403 cross_origin_request");

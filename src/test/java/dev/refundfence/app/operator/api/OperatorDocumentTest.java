@@ -38,7 +38,7 @@ class OperatorDocumentTest {
     }
 
     @Test
-    void test_application_loads_every_operator_api_controller() {
+    void test_setup_includes_every_controller_of_the_operator_api() {
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(RestController.class));
 

@@ -128,7 +128,7 @@ class OutflowsApiTest {
     }
 
     @Test
-    void decision_sent_to_the_wrong_endpoint_is_rejected() {
+    void payment_endpoint_rejects_refund_decisions_and_vice_versa() {
         OperatorHttpClient ann = fixture.as("ann");
 
         assertThat(ann.get(payment + "x").brief()).isEqualTo("404 not_found");

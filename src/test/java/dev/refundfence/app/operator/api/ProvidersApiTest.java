@@ -47,7 +47,7 @@ class ProvidersApiTest {
     }
 
     @Test
-    void outdated_request_to_resume_a_paused_provider_is_rejected() {
+    void cannot_resume_a_paused_provider_based_on_outdated_information() {
         put("rita", "{\"sends_paused\":true,\"reason\":\"maintenance\"}");
         String stale = resume(LEDGER);
         Response paused = put("rita", "{\"sends_paused\":true,\"reason\":\"it pays twice\"}");

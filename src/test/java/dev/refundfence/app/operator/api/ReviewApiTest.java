@@ -65,7 +65,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void reviewer_cancels_a_shops_unsent_refund() {
+    void reviewer_can_cancel_an_unsent_refund() {
         String key = fixture.unsent(500, "TWD");
 
         assertThat(cancel("vera", key).brief()).isEqualTo("403 role_missing");
@@ -270,7 +270,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void operator_cannot_approve_own_resend_of_large_refund() {
+    void operator_cannot_approve_their_own_proposal() {
         String key = fixture.lookedUp(11, "TWD");
         Response proposed = fixture.as("ann").resolve(key, "send_again");
 
@@ -341,7 +341,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void decisions_that_come_too_early_or_too_late_are_rejected() {
+    void operator_decision_is_rejected_outside_its_allowed_time_window() {
         String early = fixture.lookedUp(5, "TWD");
         fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
         String old = fixture.lookedUp(5, "TWD");
@@ -412,7 +412,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void viewer_cannot_dismiss_unmatched_provider_event() {
+    void viewer_cannot_dismiss_an_unmatched_webhook() {
         String body = "{\"ids\":[999999],\"reason\":\"seen\"}";
         assertThat(fixture.as("vera").post("/operator/v1/orphans/dismiss", body).brief())
                 .isEqualTo("403 role_missing");

@@ -167,7 +167,7 @@ class SettlementTest {
     }
 
     @Test
-    void command_reads_excel_csv_regardless_of_system_locale() throws IOException {
+    void csv_file_from_excel_can_be_uploaded_in_any_locale() throws IOException {
         Path file =
                 file("\uFEFFPROVIDER_REFUND_ID,Amount_Minor,currency,status\r\nre_excel,5,EUR,succeeded\r\n,,,\r\n");
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
@@ -182,7 +182,7 @@ class SettlementTest {
     }
 
     @Test
-    void command_lists_invalid_lines_and_stores_nothing() throws IOException {
+    void failed_upload_reports_the_invalid_lines_and_stores_nothing() throws IOException {
         Path file = file(HEADER + lines("unstored", 228)
                 + ",a,5,eur,failed\n,a,-5,EUR,failed\n,a b,5,EUR,failed\n,a,5,EUR,failed,x\n\"a");
 

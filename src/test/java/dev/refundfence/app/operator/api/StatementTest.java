@@ -65,7 +65,7 @@ class StatementTest {
     }
 
     @Test
-    void failed_refund_needs_no_action_if_its_money_came_back() throws SQLException {
+    void failed_refund_needs_no_action_if_the_provider_returned_the_money() throws SQLException {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
                 INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state, proven)
@@ -130,7 +130,7 @@ class StatementTest {
     }
 
     @Test
-    void unknown_refund_in_settlement_file_is_flagged_until_its_money_returns() {
+    void unknown_refund_is_no_longer_flagged_once_the_provider_reverses_it() {
         long paid = upload(refund("txn_out", "undone", 2));
         assertThat(differences(paid, "undone")).containsExactly("not_in_books open");
 
@@ -153,7 +153,7 @@ class StatementTest {
     }
 
     @Test
-    void explained_discrepancy_is_reopened_when_it_changes() throws SQLException {
+    void resolved_discrepancy_is_reopened_if_its_amount_changes() throws SQLException {
         book("told", "succeeded", new Money(1_001, "EUR"), 2);
         long file = upload(refund("txn_told", "told", 2));
         String path = PATH + file + "/explanations";
@@ -178,7 +178,7 @@ class StatementTest {
 
     @ParameterizedTest
     @CsvSource({"failed,not_in_books open", "returned,came_back open"})
-    void handwritten_settlement_file_cannot_hide_that_a_refund_was_paid(String status, String difference)
+    void uploading_a_false_settlement_file_cannot_hide_that_a_refund_was_paid(String status, String difference)
             throws SQLException {
         String name = "silenced-" + status;
         book(name, "failed", TEN_EUROS, 2);
@@ -195,7 +195,7 @@ class StatementTest {
     }
 
     @Test
-    void reports_a_discrepancy_when_the_provider_returns_the_wrong_amount() throws SQLException {
+    void reports_a_discrepancy_if_a_refund_is_reversed_for_the_wrong_amount() throws SQLException {
         book("short", "returned", TEN_EUROS, 3);
         book("double", "returned", TEN_EUROS, 3);
 
@@ -224,7 +224,7 @@ class StatementTest {
     }
 
     @Test
-    void totals_exclude_refunds_outside_period() throws SQLException {
+    void totals_include_only_refunds_from_the_dates_that_the_settlement_file_covers() throws SQLException {
         Money francs = new Money(700, "CHF");
         book("apart-before", "succeeded", francs, 69);
         book("apart-within", "succeeded", francs, 65);

@@ -110,7 +110,7 @@ class DelayedFaultsTest {
     }
 
     @Test
-    void concurrent_retries_pay_only_one_duplicate_after_the_ledger_forgets_the_key() {
+    void forgotten_idempotency_key_causes_only_one_duplicate_despite_concurrent_retries() {
         String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);

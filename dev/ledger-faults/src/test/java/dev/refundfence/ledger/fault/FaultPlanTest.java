@@ -68,7 +68,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void random_fault_is_drawn_again_for_each_retry() {
+    void fault_probability_applies_to_each_retry_independently() {
         FaultPlan plan = plan("{'seed':7,'faults':[{'do':'answer_500','probability':0.5}]}");
         long injected = IntStream.range(0, 100)
                 .filter(i -> applies(plan, new CandidateRequest("refund-1", "pay-1", true)))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class FaultyWebhookSenderTest {
 
     @Test
-    void response_that_waits_for_a_webhook_is_released_once_the_webhook_is_delivered() throws InterruptedException {
+    void response_can_be_delayed_until_the_webhook_is_delivered() throws InterruptedException {
         FaultyWebhookSender sender = new FaultyWebhookSender((webhook, event) -> new WebhookSender.Delivered());
         sender.setFault("refund-1", FaultKind.WEBHOOK_FIRST);
         Thread response = Thread.ofPlatform().start(() -> sender.awaitDeliveryIfWebhookFirst("refund-1"));

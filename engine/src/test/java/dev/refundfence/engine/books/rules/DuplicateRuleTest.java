@@ -38,7 +38,7 @@ class DuplicateRuleTest {
             seen in part           | REFUND   |  4500 |  3000 |  3000 | true
             seen money returned    | REFUND   |  3000 |  6000 |  3000 | false
             """)
-    void refund_is_a_possible_duplicate_if_the_caller_did_not_know_money_was_already_returned(
+    void refund_is_a_possible_duplicate_if_the_caller_did_not_know_of_a_previous_refund(
             String name, OutflowKind kind, long external, long seen, long amount, boolean isDuplicate) {
         addOutflow(kind, external, null, OutflowState.CONFIRMED, Status.SUCCEEDED);
 
@@ -201,7 +201,7 @@ class DuplicateRuleTest {
     }
 
     @Test
-    void refunds_that_we_sent_raise_no_duplicate_alert() {
+    void duplicate_alert_is_not_raised_if_refund_fence_sent_all_the_refunds_itself() {
         addPaidRefund(Requester.SHOP, 3_000, 0);
         addPaidRefund(requester("desk"), 3_000, 3_000);
         addOpenRefund(requester("batch 1"), 3_000);
@@ -225,7 +225,7 @@ class DuplicateRuleTest {
             3000 | []
             4500 | [PAID_TWICE]
             """)
-    void alerts_when_a_dashboard_refund_that_replaced_our_refund_has_a_different_amount(long external, String cases) {
+    void alerts_when_a_refund_was_paid_in_the_dashboard_with_the_wrong_amount(long external, String cases) {
         addRefund(Requester.SHOP, 3_000, 3_000, RefundState.PAID_ANOTHER_WAY);
         addDashboardRefund(external);
 

@@ -61,7 +61,7 @@ class OutflowStatusTest {
     private static final OutflowStatus REPORTED_BY_WEBHOOK = NONE.afterHint(SUCCEEDED, false, true, START);
 
     @Test
-    void refund_that_operators_marked_as_paid_counts_as_unpaid_if_a_lookup_shows_it_failed() {
+    void lookup_can_overrule_operators_who_marked_a_refund_as_paid() {
         OutflowStatus assigned = OutflowStatus.NONE
                 .afterProof(Status.FAILED, true, false, START)
                 .afterHint(Status.SUCCEEDED, false, false, START)
@@ -87,7 +87,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void unverified_refund_becomes_overdue_after_a_day_of_inconclusive_lookups() {
+    void reported_refund_needs_review_if_lookups_cannot_confirm_it_within_a_day() {
         assertThat(allReachableStatuses())
                 .filteredOn(status -> status.state() == REPORTED)
                 .isNotEmpty()
@@ -156,7 +156,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void lookup_can_change_failed_refund_to_paid_if_provider_retries_refunds() {
+    void lookup_can_change_a_refund_from_failed_to_paid() {
         assertThat(RETURNED.afterProof(SUCCEEDED, false, false, START).state()).isEqualTo(REPORTED);
         assertThat(RETURNED.afterProof(SUCCEEDED, true, false, START)).isEqualTo(PAID);
 
@@ -209,7 +209,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void lookups_can_overrule_a_settlement_file_but_not_a_webhook() {
+    void lookups_are_trusted_over_a_settlement_file_but_not_over_a_webhook() {
         OutflowStatus byFile = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, true, true, START));
         OutflowStatus byProvider = afterTwoSuccessfulLookups(PAID.afterHint(FAILED, false, true, START));
 
@@ -219,7 +219,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void only_the_provider_reporting_success_revives_a_refund_that_operators_dismissed() {
+    void refund_dismissed_by_operators_is_reopened_if_the_provider_reports_it_as_paid() {
         OutflowStatus dismissed = NONE.afterProof(PENDING, false, true, START).afterOperatorDecision(REVERSED);
 
         assertThat(dismissed.afterHint(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
@@ -230,7 +230,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void unverified_refund_is_discarded_if_the_provider_says_it_is_not_a_refund() {
+    void reported_refund_is_discarded_if_it_turns_out_not_to_be_a_refund() {
         OutflowStatus revived = NONE.afterOperatorDecision(REVERSED).afterHint(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
@@ -274,7 +274,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void manually_confirmed_refund_needs_review_if_fresh_lookup_shows_failure() {
+    void refund_marked_as_paid_by_operators_needs_review_if_a_new_lookup_says_it_failed() {
         OutflowStatus confirmed = confirmedAgainstFailure();
 
         assertThat(confirmed.afterFound(FAILED, true, CONTRACT, START)).isEqualTo(confirmed);
@@ -283,7 +283,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void provider_can_report_a_refund_as_failed_even_after_operators_confirmed_it_twice() {
+    void provider_can_overrule_operators_who_repeatedly_marked_a_refund_as_paid() {
         OutflowStatus confirmedAgain = confirmedAgainstFailure()
                 .afterInconclusiveLookup(CONTRACT, NEXT_DAY)
                 .afterOperatorsConfirmRefund(CONTRACT, NEXT_DAY);
@@ -294,7 +294,7 @@ class OutflowStatusTest {
     }
 
     @Test
-    void refund_confirmed_by_operators_stays_confirmed_if_provider_has_no_lookup() {
+    void operators_can_mark_a_refund_as_paid_even_if_the_provider_supports_no_lookups() {
         OutflowStatus confirmed = NONE.afterProof(FAILED, true, true, START)
                 .afterOperatorsConfirmRefund(CONTRACT.with(LookupPromise.NONE), START);
 

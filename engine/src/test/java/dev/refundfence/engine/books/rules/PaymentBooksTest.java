@@ -56,7 +56,7 @@ class PaymentBooksTest {
     }
 
     @Test
-    void requiring_full_refund_history_throws_if_only_totals_were_loaded() {
+    void throws_if_refund_history_is_needed_but_was_not_loaded() {
         var all = new CompleteBooks(
                 new Money(10_000, "EUR"), null, 50, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED);
         PaymentBooks summed = all.withStoredBalance(0, 3_000);

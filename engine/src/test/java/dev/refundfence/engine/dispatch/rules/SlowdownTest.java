@@ -52,7 +52,7 @@ class SlowdownTest {
     }
 
     @Test
-    void very_low_rate_limit_is_never_adjusted() {
+    void throttling_does_not_reduce_a_rate_limit_that_is_already_very_low() {
         assertThat(Slowdown.NONE.afterRejections(3, 0.2).rate(0.2)).isEqualTo(0.2);
     }
 

@@ -166,7 +166,7 @@ class EvidenceFoldTest {
 
     @ParameterizedTest
     @MethodSource("hints")
-    void unverified_success_webhook_turns_decline_into_unknown_outcome(Row row) {
+    void outcome_is_unknown_if_an_unverified_webhook_contradicts_a_decline(Row row) {
         Observation hint = observation(row.proven().getFirst(), false);
 
         assertThat(fold(List.of(hint), row.current())).isEqualTo(row.expected());
@@ -223,7 +223,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void failure_overrides_success_only_for_same_provider_refund_id() {
+    void failure_overrides_success_only_if_both_refer_to_the_same_refund_at_the_provider() {
         var paid = new ProviderOutcome.Succeeded("re_1");
         var back = new ProviderOutcome.Failed("re_1", "refund_failed");
         var other = new ProviderOutcome.Succeeded("re_2");

@@ -65,7 +65,7 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void every_transition_cause_is_used_in_state_table() {
+    void every_cause_of_a_state_change_appears_in_the_transition_table() {
         assertThat(rows()).extracting(Row::cause).containsAll(Arrays.asList(TransitionCause.values()));
     }
 

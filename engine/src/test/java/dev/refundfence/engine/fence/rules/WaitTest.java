@@ -20,7 +20,7 @@ class WaitTest {
         "SELLER_DISCONNECTED, SELLER_DISCONNECTED, false",
         "SELLER_DISCONNECTED, UNREACHABLE, false"
     })
-    void deadline_restarts_when_a_refund_starts_or_stops_waiting_for_a_disconnected_seller(
+    void wait_for_a_disconnected_seller_account_has_its_own_deadline(
             StopReason first, StopReason next, boolean isNew) {
         var wait = new Wait(first, Instant.EPOCH);
         Instant later = Instant.EPOCH.plusSeconds(1);
@@ -29,7 +29,7 @@ class WaitTest {
     }
 
     @Test
-    void deadline_does_not_restart_when_one_payment_problem_replaces_another() {
+    void new_problem_with_the_payment_does_not_extend_the_deadline_of_a_waiting_refund() {
         var wait = new Wait(StopReason.NOT_CAPTURED, Instant.EPOCH);
 
         assertThat(wait.afterCall(StopReason.REFUNDS_UNEXPLAINED, Instant.EPOCH.plusSeconds(1)))
@@ -38,7 +38,7 @@ class WaitTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SELLER_DISCONNECTED")
-    void alternating_reasons_for_waiting_restart_deadline_at_most_once(StopReason first) {
+    void refund_cannot_extend_its_deadline_forever_by_switching_reasons_for_waiting(StopReason first) {
         Instant start = Instant.EPOCH;
         for (StopReason second : EnumSet.complementOf(EnumSet.of(StopReason.SELLER_DISCONNECTED))) {
             Wait wait = new Wait(first, start).afterCall(second, start.plusSeconds(1));

@@ -72,7 +72,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void imported_refund_is_not_matched_to_webhook_by_amount_alone() {
+    void equal_amount_is_not_enough_to_match_a_refund_known_only_from_a_webhook() {
         assertThat(match(
                         List.of(declaredAt(null)),
                         new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, null, false, false)))
@@ -80,7 +80,7 @@ class HistoryMatchingTest {
     }
 
     @Test
-    void our_refund_matches_its_key_only_around_the_time_that_we_sent_it() {
+    void refunds_with_the_same_operation_key_match_only_if_their_dates_are_close() {
         var period = new HistoryMatching.SendPeriod(JUNE_3, daysLater(10));
         var ours = new KnownRefund("re_1", true, FIFTEEN, true, null, period, "return-1", false, false);
         IntPredicate matchesOnDay = day -> !match(List.of(new EarlierRefund(1_500, daysLater(day), null, "return-1")), ours).isEmpty();

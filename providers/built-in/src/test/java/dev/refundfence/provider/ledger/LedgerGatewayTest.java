@@ -97,7 +97,7 @@ class LedgerGatewayTest {
     }
 
     @Test
-    void sending_throws_if_request_body_was_not_stored_first() {
+    void refund_cannot_be_sent_before_its_request_body_is_stored() {
         assertThatThrownBy(() -> gateway(UNREACHABLE).send(sendRequest(null)))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("sent_request");

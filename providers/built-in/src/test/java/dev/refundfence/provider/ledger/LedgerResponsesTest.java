@@ -70,7 +70,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void refund_is_assumed_to_be_created_no_later_than_its_webhook() {
+    void webhook_timestamp_is_the_latest_time_at_which_the_refund_can_have_been_created() {
         String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
                 .formatted(entry("OK", 1500));
 
@@ -255,7 +255,7 @@ class LedgerResponsesTest {
     }
 
     @Test
-    void outcome_is_unknown_if_the_ledger_rejects_the_request_as_a_replay() {
+    void replayed_request_error_leaves_the_refund_outcome_unknown() {
         assertThat(sent(401, problem(401, "replayed_request"))).isEqualTo(new Unknown("http_401_replayed_request"));
         assertThat(sent(401, problem(401, "signature_expired")))
                 .isEqualTo(new NotSent(StopReason.CREDENTIALS_REJECTED));

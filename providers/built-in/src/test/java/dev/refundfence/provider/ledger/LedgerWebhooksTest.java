@@ -54,7 +54,7 @@ class LedgerWebhooksTest {
     }
 
     @Test
-    void rejects_changed_body_or_id() {
+    void rejects_a_webhook_that_was_tampered_with() {
         Message message = signed(OLD, body("OK", 1500, 1500));
         assertThat(read(new Message(message.headers(), message.body().replace("1500", "1501"))))
                 .isInstanceOf(Forged.class);

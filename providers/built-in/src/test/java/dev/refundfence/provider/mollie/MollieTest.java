@@ -145,7 +145,7 @@ class MollieTest {
 
     @ParameterizedTest
     @CsvSource({"9.99, UNEXPLAINED", "10.00, EXPLAINED"})
-    void manual_payout_is_blocked_if_mollie_says_too_little_is_left_to_refund(String remaining, RefundCoverage verdict)
+    void refund_list_is_marked_incomplete_if_the_refundable_balance_is_unexpectedly_low(String remaining, RefundCoverage verdict)
             throws IOException {
         String payment = """
             {"id":"tr_1","status":"paid","amount":{"currency":"EUR","value":"80.00"},\
@@ -198,7 +198,7 @@ class MollieTest {
     }
 
     @Test
-    void lookup_finds_a_refund_even_if_it_belongs_to_an_unexpected_payment() {
+    void finds_a_refund_by_its_id_even_when_given_the_wrong_payment_id() {
         mollie.capture("tr_2", 100_000, "EUR");
         mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
@@ -212,7 +212,7 @@ class MollieTest {
     }
 
     @Test
-    void payment_lookup_is_inconclusive_if_a_chargeback_is_reversed_at_the_same_time() {
+    void payment_lookup_is_inconclusive_if_a_chargeback_is_reversed_during_the_lookup() {
         mollie.dispute("tr_1", "received");
         mollie.onceBeforeNextResponse("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 

@@ -11,7 +11,7 @@ class PayPalRefundTest {
 
     @ParameterizedTest
     @CsvSource({"PENDING, echeck", "FAILED, failed", "CANCELLED, cancelled"})
-    void reason_for_a_delay_is_not_reported_as_the_reason_for_a_failure(String status, String reason) {
+    void delay_reason_from_paypal_is_reported_only_while_the_refund_is_pending(String status, String reason) {
         Json refund = Json.parse("""
             {"id":"R1","amount":{"value":"5.00","currency_code":"EUR"},"status_details":{"reason":"ECHECK"}}""");
 
@@ -22,7 +22,7 @@ class PayPalRefundTest {
     }
 
     @Test
-    void keeps_the_acquirer_reference_number() {
+    void reads_the_bank_reference_number_of_a_refund() {
         Json refund = Json.parse("""
             {"id":"R1","status":"COMPLETED","amount":{"value":"5.00","currency_code":"EUR"},"acquirer_reference_number":"7452109"}""");
 

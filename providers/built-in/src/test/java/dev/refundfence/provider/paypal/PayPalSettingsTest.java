@@ -17,7 +17,7 @@ class PayPalSettingsTest {
     private final PayPalProvider paypal = new PayPalProvider();
 
     @Test
-    void rejects_configuration_that_treats_webhooks_as_proof_of_a_refund() {
+    void cannot_be_configured_to_trust_paypal_webhooks_without_a_lookup() {
         ProviderContract trusting =
                 paypal.contract().with(new ProviderContract.Capabilities(true, true, Map.of(), true));
 

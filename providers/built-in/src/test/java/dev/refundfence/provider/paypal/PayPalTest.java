@@ -154,7 +154,7 @@ class PayPalTest {
     }
 
     @Test
-    void dashboard_refunds_cannot_be_listed_when_paypal_order_is_missing() {
+    void refund_list_is_marked_incomplete_if_paypal_cannot_find_the_order() {
         paypal.forgetOrder(CAPTURE);
         assertThat(shown().coverage()).isEqualTo(RefundCoverage.EXPLAINED);
 
@@ -325,7 +325,7 @@ class PayPalTest {
     /** The payment has three refunds, R…0 to R…2. Each one's total leaves out the later ones. */
     @ParameterizedTest
     @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
-    void refunds_of_a_subscription_payment_must_add_up_to_the_total_that_paypal_reports(String known, RefundCoverage verdict) {
+    void detects_missing_refunds_of_a_subscription_payment(String known, RefundCoverage verdict) {
         paypal.captureSubscriptionPayment(CAPTURE, 10_000, "EUR");
         List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundInDashboard(CAPTURE, minor));
 

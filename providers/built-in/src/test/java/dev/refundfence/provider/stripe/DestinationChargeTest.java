@@ -47,7 +47,7 @@ class DestinationChargeTest {
         "pi_plain, true, false, false, false",
         "pi_plain, true, true, false, false"
     })
-    void refund_reclaims_the_seller_payout_and_the_platform_fee_only_where_they_exist(
+    void refund_can_take_back_the_money_that_went_to_the_seller_and_the_platform(
             String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
         TestAccount account = account(transfer, fee);
         SendRequest send = account.newSendRequest(payment, TEN);

@@ -131,7 +131,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void connected_account_webhook_is_verified_with_separate_signing_secret() {
+    void webhooks_about_sellers_are_verified_with_their_own_secret() {
         stripe.refundInDashboard("pi_fee", 100);
         Webhook webhook = stripe.signedWebhook(stripe.events().getFirst());
         var both = new StripeWebhooks(

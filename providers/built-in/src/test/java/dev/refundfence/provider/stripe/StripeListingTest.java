@@ -60,7 +60,7 @@ class StripeListingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"1699990000\"", "-1", "1e300", "99999999999999999999", "253402300800", "null"})
-    void lookup_is_inconclusive_if_a_similar_refund_has_an_invalid_timestamp(String created) {
+    void lookup_is_inconclusive_if_a_dashboard_refund_has_an_invalid_timestamp(String created) {
         assertThat(read(page(false, BY_HAND.replace("1700000000", created))).outcome())
                 .isEqualTo(new Ambiguous(List.of("re_3")));
     }

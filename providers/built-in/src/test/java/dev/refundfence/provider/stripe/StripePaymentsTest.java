@@ -193,7 +193,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void refunded_total_is_not_trusted_if_our_refund_equals_the_uncaptured_amount() {
+    void refund_list_is_marked_incomplete_if_an_entry_may_be_a_refund_or_an_uncaptured_amount() {
         long amount = StripeSends.sendRequest(null).amount().minor();
 
         PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
@@ -209,7 +209,7 @@ class StripePaymentsTest extends ScriptedPayment {
         "'', EXPLAINED, 1, SUCCEEDED",
         ", EXPLAINED, 1, SUCCEEDED"
     })
-    void uses_the_transaction_category_to_tell_refunds_from_uncaptured_amounts(
+    void asks_stripe_whether_an_amount_was_refunded_or_just_never_charged(
             String category, RefundCoverage verdict, int reported, Status status) {
         String refund = "{\"balance_transaction\":\"txn_1\"," + byHand("1500").substring(1);
         String transaction = category == null ? null : "{\"reporting_category\":\"" + category + "\"}";
@@ -224,7 +224,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void lookup_does_not_mistake_release_of_uncaptured_amount_for_refund() {
+    void lookup_does_not_report_an_amount_that_was_never_charged_as_a_refund() {
         String large = "{\"balance_transaction\":\"txn_1\"," + byHand("16000").substring(1);
 
         assertThat(found(large, intent(25000, 16000, false))).isNull();
@@ -305,7 +305,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void payment_lookup_does_not_trigger_another_payment_lookup() {
+    void payment_lookups_do_not_trigger_each_other_in_an_endless_loop() {
         String failed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
@@ -317,7 +317,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void failed_refund_is_found_even_if_it_equals_the_uncaptured_amount() {
+    void failed_refund_of_a_partially_captured_payment_is_still_reported() {
         PaymentResult result =
                 read(1500, intent(10500, 1500, false), page(false, StripeSends.failed("lost_card"), byHand("1500")));
 
@@ -325,7 +325,7 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @Test
-    void manual_payout_is_blocked_if_an_uncaptured_amount_might_really_be_a_refund() {
+    void manual_payout_is_blocked_if_it_is_unclear_whether_stripe_already_refunded() {
         String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
         var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
 

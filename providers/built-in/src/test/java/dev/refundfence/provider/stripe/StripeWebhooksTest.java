@@ -221,7 +221,7 @@ class StripeWebhooksTest {
     }
 
     @Test
-    void webhook_for_dashboard_refund_yields_stripe_id_but_no_idempotency_key() {
+    void dashboard_refund_in_a_webhook_is_identified_only_by_its_stripe_id() {
         String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
 
         assertThat(event(body("refund.created", byHand)).refundRef())
@@ -283,7 +283,7 @@ class StripeWebhooksTest {
         "warning_under_review,,",
         "warning_closed,,"
     })
-    void bank_inquiry_is_not_treated_as_a_dispute(String word, String kind, Dispute.Status status) {
+    void early_warning_of_a_dispute_is_not_treated_as_a_dispute(String word, String kind, Dispute.Status status) {
         String event = """
                 {"type":"charge.dispute.updated","created":1796040000,"data":{"object":{"id":"dp_1","charge":"ch_1","created":1,
                 "payment_intent":"pi_1","amount":50000,"currency":"isk","status":"%s","payment_method_details":{"card":{"case_type":"%s"}}}}}

@@ -215,7 +215,7 @@ class SingleAttemptHttpClientTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "soon", "-5", "1.5", "99999999999999999999", "Wed, 21 Oct 2026 07:28:00 GMT"})
-    void ignores_non_numeric_retry_after(String header) throws Exception {
+    void ignores_a_retry_after_header_that_is_not_a_whole_number_of_seconds(String header) throws Exception {
         try (RawServer server = new RawServer(answering(429, "", "Retry-After: " + header))) {
             assertThat(call(client(LONG, LONG), server.address(), "POST"))
                     .isInstanceOfSatisfying(
@@ -225,7 +225,7 @@ class SingleAttemptHttpClientTest {
     }
 
     @Test
-    void interrupt_ends_call_and_keeps_interrupt_flag() throws Exception {
+    void interrupting_the_thread_aborts_the_request() throws Exception {
         try (RawServer server = new RawServer(hangingAfter(""))) {
             Thread.currentThread().interrupt();
             HttpResult answer = call(client(LONG, LONG), server.address(), "POST");
