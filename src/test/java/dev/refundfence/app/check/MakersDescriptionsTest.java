@@ -112,8 +112,10 @@ class MakersDescriptionsTest {
                         .doesNotContain(new Ignored());
             }
             List<String> kept = new ArrayList<>();
-            for (JsonNode sample : file("adyen/webhooks-v1.json").at("/components/examples")) {
-                ObjectNode item = (ObjectNode) sample.findValue("NotificationRequestItem");
+            // The file also has notices about changed bank accounts, which use a different format.
+            JsonNode examples = file("adyen/webhooks-v1.json").at("/components/examples");
+            for (JsonNode sample : examples.findValues("NotificationRequestItem")) {
+                ObjectNode item = (ObjectNode) sample;
                 if (hearSignedAnew(adyen, item) instanceof Authentic(ProviderEvent event) && event.refund() == null) {
                     kept.add(item.path("eventCode").asString());
                 }
