@@ -27,6 +27,8 @@ final class HeldRefunds {
         CLAIMED("claim", "COMMITTED"),
         SEND_FINISHED("complete", "TRANSACTION_OPEN"),
         COMPLETED("complete", "COMMITTED"),
+        /** The send step is fetching the payment. It has no open transaction, and has not recorded its call yet. */
+        READING_PAYMENT("", ""),
         /** The provider has the request, and has not executed it yet. */
         AT_PROVIDER("", "");
 
@@ -91,6 +93,9 @@ final class HeldRefunds {
     private Refund requestAndHold(String key, Moment moment) {
         var hold = new Hold(moment);
         holds.put(key, hold);
+        if (moment == Moment.READING_PAYMENT) {
+            stripe.duringNextPaymentRead(key, hold::await);
+        }
         // In the background, because the response can wait for the step that is held.
         var unused = CompletableFuture.runAsync(
                 () -> shop.refunds().request(new NewRefund(key, key, AMOUNT)), Thread::startVirtualThread);

@@ -272,7 +272,7 @@ class SendActivityIT {
 
     private static List<String> allowedStates(Refund refund) {
         return switch (refund.moment()) {
-            case CLAIMED, SEND_STARTED -> List.of(refund.hasCancel() ? "cancelled" : "succeeded");
+            case CLAIMED, SEND_STARTED, READING_PAYMENT -> List.of(refund.hasCancel() ? "cancelled" : "succeeded");
             // The call is recorded, and the provider does not have it. Without keys, a resend would not be safe.
             // A frozen worker later makes the call, or reports that it has not.
             case CALL_BEGUN, BEFORE_REQUEST ->
