@@ -120,7 +120,7 @@ class MakersDescriptionsTest {
                     kept.add(item.path("eventCode").asString());
                 }
             }
-            assertThat(kept).containsExactly("VOID_PENDING_REFUND");
+            assertThat(kept).containsExactly("PAIDOUT_REVERSED", "VOID_PENDING_REFUND");
         }
     }
 

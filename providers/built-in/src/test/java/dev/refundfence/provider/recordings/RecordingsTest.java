@@ -594,7 +594,7 @@ class RecordingsTest {
                 }
             }
             // Only unpaid payments are recorded.
-            playback.compareFake("EUR", "received", "amountRefunded", "amountChargedBack", "chargebacks");
+            playback.compareFake("EUR", "received", "amountRefunded", "amountRemaining", "amountChargedBack", "chargebacks");
         }
     }
 
