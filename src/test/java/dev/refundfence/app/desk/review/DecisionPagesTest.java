@@ -346,7 +346,7 @@ class DecisionPagesTest {
                                 + " · refunded",
                         "Amount to record as refunded: €14.00, which is €1.00 less",
                         "pr-" + less + " · pending",
-                        "has not confirmed the amount")
+                        "has not confirmed how much it refunded")
                 .doesNotContain("€18.00");
         assertThat(ticked(list)).contains(row(list, more), row(list, less)).doesNotContain(row(list, unproven));
 
