@@ -160,8 +160,7 @@ class ExportKindsIT {
     }
 
     @Test
-    void refunding_more_than_the_uploaded_file_shows_needs_confirmation()
-            throws IOException, InterruptedException {
+    void refunding_more_than_the_uploaded_file_shows_needs_confirmation() throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
         ShopBatch export = ShopBatch.upload(
                 "occasion=no-show&provider=stripe&provider_payment_id_column=Payment&amount=all",

@@ -53,8 +53,7 @@ class DuplicateRuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
-    void refund_needs_review_after_a_dashboard_refund_of_a_similar_amount(String provider)
-            throws InterruptedException {
+    void refund_needs_review_after_a_dashboard_refund_of_a_similar_amount(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         refundInDashboard(purchase, 3_000);
         purchase.rows().age(Duration.ofDays(2));

@@ -37,8 +37,7 @@ class TruncatedDownloadTest {
 
     @ParameterizedTest
     @CsvSource({"true,bug,500", "true,database,503", "false,bug,500", "false,database,503"})
-    void failed_download_never_looks_like_a_complete_file(boolean atDesk, String fault, int status)
-            throws Exception {
+    void failed_download_never_looks_like_a_complete_file(boolean atDesk, String fault, int status) throws Exception {
         mappings.registerMapping(
                 mapping,
                 atDesk ? new AtTheDesk() : new BreakingDownload(),

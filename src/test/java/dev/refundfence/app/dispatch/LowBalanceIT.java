@@ -39,8 +39,7 @@ class LowBalanceIT {
     }
 
     @Test
-    void declined_refunds_are_resent_after_our_adyen_balance_is_topped_up()
-            throws InterruptedException {
+    void declined_refunds_are_resent_after_our_adyen_balance_is_topped_up() throws InterruptedException {
         List<DeclineFixture> tickets = IntStream.rangeClosed(1, 8)
                 .mapToObj(number -> DeclineFixture.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();

@@ -173,7 +173,8 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"adyen", "stripe"})
-    void refund_needs_review_if_the_legacy_system_just_refunded_an_equal_amount(String provider) throws InterruptedException {
+    void refund_needs_review_if_the_legacy_system_just_refunded_an_equal_amount(String provider)
+            throws InterruptedException {
         Order order = Order.captured(provider, 10_000);
         order.register(10_000);
         String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
@@ -206,7 +207,8 @@ class RefundHistoryIT {
 
     @ParameterizedTest
     @CsvSource({"stripe, true", "stripe, false", "adyen, true"})
-    void capturing_more_of_a_payment_increases_its_refundable_balance(String provider, boolean isRegisteredAgain) throws InterruptedException {
+    void capturing_more_of_a_payment_increases_its_refundable_balance(String provider, boolean isRegisteredAgain)
+            throws InterruptedException {
         Order order = Order.captured(provider, 4_000);
         order.fake().captureFirstPart(order.id, 4_000, 10_000, "EUR");
         assertThat(order.register(4_000).status()).isEqualTo(201);

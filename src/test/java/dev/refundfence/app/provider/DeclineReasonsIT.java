@@ -42,8 +42,8 @@ class DeclineReasonsIT {
         refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
         reworded | <b>Nothing</b> remains                                                | manual_review decline_unclear
         """)
-    void manual_payout_is_blocked_if_adyen_may_have_refunded_the_customer_already(String name, String reason, String state)
-            throws InterruptedException {
+    void manual_payout_is_blocked_if_adyen_may_have_refunded_the_customer_already(
+            String name, String reason, String state) throws InterruptedException {
         DeclineFixture scene = rejectedByAdyen(name, reason);
         scene.age("2 HOUR");
 

@@ -111,7 +111,8 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "RESPONSE_IS_LOST"})
-    void adyen_refund_with_unknown_outcome_is_resent_and_paid_once(FakeProvider.Fault fault) throws InterruptedException {
+    void adyen_refund_with_unknown_outcome_is_resent_and_paid_once(FakeProvider.Fault fault)
+            throws InterruptedException {
         Scene scene = Scene.at("adyen", "asks-" + fault);
         scene.fake().injectFaults(scene.id, fault);
 
@@ -301,8 +302,7 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"012", "210", "120", "201"})
-    void adyen_chargeback_webhooks_work_in_any_order(String order)
-            throws InterruptedException {
+    void adyen_chargeback_webhooks_work_in_any_order(String order) throws InterruptedException {
         Scene scene = Scene.at("adyen", "chargeback-" + order);
         List<String> events = new ArrayList<>();
         for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {

@@ -170,8 +170,8 @@ class SettlementFileCheckTest {
             ADYEN  | 1.250              | 1.25
             PAYPAL | Transaction Debit  | Transaction  Debit
             """)
-    void parsing_ignores_letter_case_and_trailing_zeros(
-            SampleFormat format, String right, String changed) throws IOException {
+    void parsing_ignores_letter_case_and_trailing_zeros(SampleFormat format, String right, String changed)
+            throws IOException {
         assertThat(FILES.get(format)).contains(right);
         assertThat(lines(check(format, FILES.get(format).replace(right, changed))))
                 .isEqualTo(lines(check(format)));

@@ -103,7 +103,8 @@ class RefundCostIT {
     /** Stripe's read lists the newest 200 refunds, and each is compared with our records. That part is the same for any larger payment. */
     @ParameterizedTest
     @CsvSource({"ledger, 53", "stripe, 59"})
-    void database_work_per_refund_does_not_grow_with_the_number_of_finished_refunds(String provider, int maxStatements) {
+    void database_work_per_refund_does_not_grow_with_the_number_of_finished_refunds(
+            String provider, int maxStatements) {
         Cost afterTwo = costAfter(2, provider);
         Cost afterThousands = costAfter(2_000, provider);
 

@@ -168,8 +168,7 @@ class ProviderCallTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rejections")
-    void blocked_worker_reports_why_it_did_not_call_the_provider(
-            Supplier<Fence> arranged, ProviderOutcome report) {
+    void blocked_worker_reports_why_it_did_not_call_the_provider(Supplier<Fence> arranged, ProviderOutcome report) {
         Fence fence = arranged.get();
         assertThat(worker.send(fence)).isEqualTo(report);
         assertThat(provider.requests()).isEmpty();

@@ -258,7 +258,8 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @CsvSource({"PT10M, PT10M", "P999999999999D, PT1H"})
-    void throttled_refund_is_retried_after_the_delay_that_the_provider_requested(Duration retryAfter, Duration expectedDelay) {
+    void throttled_refund_is_retried_after_the_delay_that_the_provider_requested(
+            Duration retryAfter, Duration expectedDelay) {
         Fence fence = store.newStartedSend();
         store.storeResultWithoutResponse(fence, new NotSent("rate_limited", retryAfter));
         RefundStatus refund = store.writes.write(fence).refund();
@@ -275,8 +276,7 @@ class FencedWritesTest {
 
     @ParameterizedTest
     @EnumSource
-    void verified_success_webhook_overrides_a_concurrent_decline(RaceMeeting meeting)
-            throws Exception {
+    void verified_success_webhook_overrides_a_concurrent_decline(RaceMeeting meeting) throws Exception {
         Fence fence = store.newStartedSend();
         store.storeResponse(fence, SEND, new Declined("card_gone"));
         assertThat(store.writes.fenced().preview(fence)).isEqualTo(CallReport.Verdict.FAIL);

@@ -188,7 +188,8 @@ class SingleOperatorLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"10000, alone", "0, waits"})
-    void manual_payout_needs_approval_if_the_provider_shows_too_little_left_to_refund(long capturedMinor, String expected) {
+    void manual_payout_needs_approval_if_the_provider_shows_too_little_left_to_refund(
+            long capturedMinor, String expected) {
         List<Long> balancesDuringRead = new ArrayList<>();
         var reading = new Resolutions(
                 store.transactions,

@@ -159,8 +159,7 @@ class LateStatusChangesTest extends ReadablePayment {
 
     @ParameterizedTest
     @CsvSource({"FULL, false", "FULL, true", "THIN, false"})
-    void failure_webhook_does_not_undo_a_refund_that_operators_confirmed(
-            DashboardProvider.Form form, boolean isProof) {
+    void failure_webhook_does_not_undo_a_refund_that_operators_confirmed(DashboardProvider.Form form, boolean isProof) {
         confirmAfterReturn();
 
         books.inbox.store(

@@ -115,7 +115,8 @@ class SentFieldsTest {
 
     @ParameterizedTest
     @CsvSource({"true, , reversal_declined", ", true, failed", "false, false, succeeded"})
-    void refund_cannot_reverse_a_stripe_transfer_or_fee_that_does_not_exist(Boolean transfer, Boolean fee, String outcome) {
+    void refund_cannot_reverse_a_stripe_transfer_or_fee_that_does_not_exist(
+            Boolean transfer, Boolean fee, String outcome) {
         String ordinary = stripe.paymentId(NUMBER.incrementAndGet());
         stripe.capture(ordinary, 10_000, "EUR");
         plain.register(ordinary);

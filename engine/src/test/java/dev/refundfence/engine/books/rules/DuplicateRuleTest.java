@@ -57,8 +57,7 @@ class DuplicateRuleTest {
             100 | 2999 | 3000 | false
             100 | 3000 | 3000 | true
             """)
-    void amount_threshold_for_duplicates_is_configurable(
-            int percent, long external, long amount, boolean isDuplicate) {
+    void amount_threshold_for_duplicates_is_configurable(int percent, long external, long amount, boolean isDuplicate) {
         thresholdPercent = percent;
         if (external > 0) {
             addDashboardRefund(external);

@@ -20,8 +20,7 @@ class WaitTest {
         "SELLER_DISCONNECTED, SELLER_DISCONNECTED, false",
         "SELLER_DISCONNECTED, UNREACHABLE, false"
     })
-    void wait_for_a_disconnected_seller_account_has_its_own_deadline(
-            StopReason first, StopReason next, boolean isNew) {
+    void wait_for_a_disconnected_seller_account_has_its_own_deadline(StopReason first, StopReason next, boolean isNew) {
         var wait = new Wait(first, Instant.EPOCH);
         Instant later = Instant.EPOCH.plusSeconds(1);
 

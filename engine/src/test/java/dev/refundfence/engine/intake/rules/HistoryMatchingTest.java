@@ -83,7 +83,9 @@ class HistoryMatchingTest {
     void refunds_with_the_same_operation_key_match_only_if_their_dates_are_close() {
         var period = new HistoryMatching.SendPeriod(JUNE_3, daysLater(10));
         var ours = new KnownRefund("re_1", true, FIFTEEN, true, null, period, "return-1", false, false);
-        IntPredicate matchesOnDay = day -> !match(List.of(new EarlierRefund(1_500, daysLater(day), null, "return-1")), ours).isEmpty();
+        IntPredicate matchesOnDay =
+                day -> !match(List.of(new EarlierRefund(1_500, daysLater(day), null, "return-1")), ours)
+                        .isEmpty();
 
         assertThat(matchesOnDay).accepts(-3, 5, 13).rejects(-4, 14);
     }

@@ -192,7 +192,8 @@ class AdyenTest {
         "PREARBITRATION_ISSUER_WITHDRAWN, Won, WON",
         "SECOND_CHARGEBACK, Won, LOST"
     })
-    void explicit_dispute_status_in_a_webhook_takes_precedence_over_the_event_type(String code, String word, Dispute.Status status) {
+    void explicit_dispute_status_in_a_webhook_takes_precedence_over_the_event_type(
+            String code, String word, Dispute.Status status) {
         String event =
                 item("", code, "true").replace("\"hmacSignature", "\"disputeStatus\":\"" + word + "\",\"hmacSignature");
 
@@ -253,7 +254,8 @@ class AdyenTest {
     @ParameterizedTest
     @CsvSource({"hmacSignature\":\", hmacSignature\":\"x, does not match any", "hmacSignature, other, has no signature"
     })
-    void invalid_signature_only_causes_a_warning_if_we_do_not_use_that_webhook_type(String part, String changed, String cause) {
+    void invalid_signature_only_causes_a_warning_if_we_do_not_use_that_webhook_type(
+            String part, String changed, String cause) {
         assertThat(hear(item("", "REFUND", "true").replace(part, changed)).getFirst())
                 .isInstanceOfSatisfying(
                         Forged.class, forged -> assertThat(forged.why()).contains(cause, "webhook-secrets"));

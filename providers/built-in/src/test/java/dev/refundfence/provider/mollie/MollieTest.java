@@ -145,8 +145,8 @@ class MollieTest {
 
     @ParameterizedTest
     @CsvSource({"9.99, UNEXPLAINED", "10.00, EXPLAINED"})
-    void refund_list_is_marked_incomplete_if_the_refundable_balance_is_unexpectedly_low(String remaining, RefundCoverage verdict)
-            throws IOException {
+    void refund_list_is_marked_incomplete_if_the_refundable_balance_is_unexpectedly_low(
+            String remaining, RefundCoverage verdict) throws IOException {
         String payment = """
             {"id":"tr_1","status":"paid","amount":{"currency":"EUR","value":"80.00"},\
             "amountRemaining":{"currency":"EUR","value":"%s"}}""".formatted(remaining);

@@ -35,7 +35,8 @@ class PayPalSettingsTest {
         "https://proxy.example, test, false",
         "http://127.0.0.1:9, live, false"
     })
-    void recognizes_a_test_account_only_if_both_url_and_mode_indicate_the_sandbox(String address, String mode, boolean isTest) {
+    void recognizes_a_test_account_only_if_both_url_and_mode_indicate_the_sandbox(
+            String address, String mode, boolean isTest) {
         ProviderSettings settings = settings(address, mode, paypal.contract());
 
         assertThat(paypal.isTest(settings)).isEqualTo(isTest);

@@ -594,7 +594,8 @@ class RecordingsTest {
                 }
             }
             // Only unpaid payments are recorded.
-            playback.compareFake("EUR", "received", "amountRefunded", "amountRemaining", "amountChargedBack", "chargebacks");
+            playback.compareFake(
+                    "EUR", "received", "amountRefunded", "amountRemaining", "amountChargedBack", "chargebacks");
         }
     }
 

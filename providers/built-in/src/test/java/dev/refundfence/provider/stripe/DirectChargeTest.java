@@ -97,8 +97,7 @@ class DirectChargeTest {
         "pi_fee, true, false, false",
         "pi_nofee, '', true, false"
     })
-    void platform_fee_is_refunded_only_if_configured(
-            String payment, String transfer, String fee, boolean feeRefunded) {
+    void platform_fee_is_refunded_only_if_configured(String payment, String transfer, String fee, boolean feeRefunded) {
         TestAccount platform = account(transfer, fee);
         var read = (PaymentRead.Described)
                 platform.gateway().readPayment(query(payment, SELLER)).read();

@@ -73,7 +73,8 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"0, false", "500, true", "500, false"})
-    void refund_list_is_marked_incomplete_if_a_refund_is_added_while_it_is_being_read(long known, boolean oursCameBack) {
+    void refund_list_is_marked_incomplete_if_a_refund_is_added_while_it_is_being_read(
+            long known, boolean oursCameBack) {
         String list = oursCameBack
                 ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))
                 : page(false, byHand("500"));
@@ -86,7 +87,8 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 1"})
-    void refund_list_is_marked_incomplete_if_a_refund_fails_while_it_is_being_read(boolean newOneIsListed, int reported) {
+    void refund_list_is_marked_incomplete_if_a_refund_fails_while_it_is_being_read(
+            boolean newOneIsListed, int reported) {
         String intent = intent(9000, 500, false);
         String cameBack = byHand("500").replace("succeeded", "failed");
         String later = newOneIsListed ? page(false, byHand("300"), cameBack) : page(false, cameBack);
