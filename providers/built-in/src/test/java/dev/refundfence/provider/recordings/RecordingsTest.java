@@ -426,7 +426,7 @@ class RecordingsTest {
         String mocks = text("paypal/PayPal-node-SDK/test/mocks/notification.js");
         playPayPalDelivery(
                 playback,
-                literalAfter(".response(200,", mocks.substring(mocks.indexOf("/certs/")))
+                literalAfter(".reply(200,", mocks.substring(mocks.indexOf("/certs/")))
                         .asText(),
                 Stream.of("webhookId", "transmissionId", "timeStamp", "actualSignature", "eventBody")
                         .map(name -> literalAfter("var " + name + " =", node).asText())
