@@ -295,11 +295,16 @@ final class Installation implements AutoCloseable {
                 reviews());
 
         assertThat(paidTwice).as("paid twice").isEmpty();
-        assertThat(lost).as("lost").isEmpty();
+        assertThat(lost).as(() -> "unpaid; in review: " + describeReviews()).isEmpty();
         assertThat(paidAfterCancel).as("paid after a cancel").isEmpty();
         assertThat(everFailed).as("reported as failed").isZero();
         assertThat(count("refund_jobs WHERE state = 'succeeded'")).isEqualTo(owed.size());
         assertThat(count("refund_jobs WHERE state = 'cancelled'")).isEqualTo(cancelled.size());
+    }
+
+    private String describeReviews() {
+        return query("SELECT GROUP_CONCAT(CONCAT_WS(' ', operation_key, review_reason, outcome, stop_reason))"
+                + " FROM refund_jobs j JOIN refund_attempts a ON a.job_id = j.id WHERE state = 'manual_review'");
     }
 
     private int timesPaid(TestRefund refund) {
