@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -41,6 +40,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 @Tag("recovery")
 class RestoreIT {
+    // By default, a refund waits for Adyen's webhook for days before it needs review.
+    private static final Map<String, String> SHORT_ADYEN_LIMITS = Map.of(
+            "REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR", "20s",
+            "REFUNDS_PROVIDERS_ADYEN_CONTRACT_UNKNOWN_FOR", "20s");
+
     private static final String BACKUP_PASSWORD = "password-for-backups";
 
     private Servers servers;
@@ -57,21 +61,12 @@ class RestoreIT {
      */
     private record Loss(List<TestRefund> paid, List<TestRefund> cancelled, List<TestRefund> missing, int sends) {}
 
-    @BeforeEach
-    void start() throws IOException {
+    private void start(Map<String, String> settings) throws IOException {
         Path mysqldump = CondaForge.MYSQL_CLIENT
                 .findOnPathOrInstall(Servers.PROGRESS)
                 .orElseGet(() -> abort("there is no mysqldump"));
         servers = new Servers();
-        installation = new Installation(
-                servers.first,
-                servers.temporal().address(),
-                // By default, a refund waits for Adyen's webhook for days before it needs review.
-                Map.of(
-                        "REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR",
-                        "20s",
-                        "REFUNDS_PROVIDERS_ADYEN_CONTRACT_UNKNOWN_FOR",
-                        "20s"));
+        installation = new Installation(servers.first, servers.temporal().address(), settings);
         instance = installation.stack.application();
         shell = installation.shell(mysqldump.getParent());
         installation.awaitSucceeded(installation.requestAtEachProvider(PARTIAL));
@@ -89,6 +84,7 @@ class RestoreIT {
 
     @Test
     void refunds_resume_with_one_command_after_planned_database_switchover() throws Exception {
+        start(Map.of());
         installation.stripe.violate(ContractViolation.IGNORES_KEYS);
         servers.startReplica();
         var load = new Load(installation, List.of(installation.client));
@@ -113,6 +109,7 @@ class RestoreIT {
 
     @Test
     void promotion_of_a_lagging_replica_is_detected() throws Throwable {
+        start(SHORT_ADYEN_LIMITS);
         servers.startReplica();
         Instance second = installation.stack.addApplication();
         second.start();
@@ -132,6 +129,7 @@ class RestoreIT {
 
     @Test
     void database_restore_is_detected_before_any_refund_is_sent() throws Throwable {
+        start(SHORT_ADYEN_LIMITS);
         prepareBackups();
         Loss loss = workAfter(() -> shell.run(Guide.block("restore", "mysqldump")));
         instance.stop();
@@ -155,6 +153,7 @@ class RestoreIT {
     /** Temporal is lost too, and nobody resends a webhook or uploads a report. That leaves Stripe's payment read and Adyen's keys. */
     @Test
     void database_can_be_restored_on_new_server_from_dump_and_binlog() throws Throwable {
+        start(SHORT_ADYEN_LIMITS);
         prepareBackups();
         Process copying = shell.shell(Guide.block("restore", "--stop-never"))
                 .redirectErrorStream(true)
