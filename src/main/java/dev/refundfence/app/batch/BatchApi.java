@@ -115,10 +115,10 @@ public final class BatchApi {
                 .orElseThrow(() -> notFound(id));
     }
 
-    private BatchResponse toResponse(Batches.Answer answer) {
-        return switch (answer) {
-            case Batches.Answer.Done done -> toResponse(done.batch());
-            case Batches.Answer.Rejected rejected ->
+    private BatchResponse toResponse(Batches.CommandResult result) {
+        return switch (result) {
+            case Batches.CommandResult.Done done -> toResponse(done.batch());
+            case Batches.CommandResult.Rejected rejected ->
                 throw new ProblemException(problemCode(rejected.reason()), rejected.message());
         };
     }

@@ -55,12 +55,12 @@ class RefundMetrics implements Consumer<MetricEvent> {
     @Override
     public void accept(MetricEvent event) {
         switch (event) {
-            case MetricEvent.RefundRequested asked -> countRefundRequest(asked.answer());
+            case MetricEvent.RefundRequested asked -> countRefundRequest(asked.result());
             case MetricEvent.ClaimRequested claim ->
-                increment("refund.claims", "result", claim.answer().result().word());
-            case MetricEvent.ProviderCallRequested call -> countCallIfRejected(call.answer());
+                increment("refund.claims", "result", claim.result().result().word());
+            case MetricEvent.ProviderCallRequested call -> countCallIfRejected(call.result());
             case MetricEvent.ResultWriteRequested write -> {
-                if (write.answer().result() == WriteResult.Status.SUPERSEDED) {
+                if (write.result().result() == WriteResult.Status.SUPERSEDED) {
                     increment("refund.stale.attempts.blocked", "cause", "write");
                 }
             }

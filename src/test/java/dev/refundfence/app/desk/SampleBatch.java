@@ -58,7 +58,7 @@ public final class SampleBatch {
     public long start() {
         long id = check();
         assertThat(batches.start(id, Batches.Actor.operator("bob"), batch(id).digest(), Set.of()))
-                .isInstanceOf(Batches.Answer.Done.class);
+                .isInstanceOf(Batches.CommandResult.Done.class);
         return id;
     }
 

@@ -127,7 +127,7 @@ final class IntakeFixture implements AutoCloseable {
 
     private void hear(MetricEvent news) {
         if (news instanceof MetricEvent.RefundRequested asked) {
-            counted.add(asked.answer());
+            counted.add(asked.result());
             if (losesDatabase) {
                 // For the rest of this request.
                 transactions.beginRequest(new DriverManagerDataSource("jdbc:none"));

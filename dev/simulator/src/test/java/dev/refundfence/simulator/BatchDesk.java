@@ -110,12 +110,12 @@ final class BatchDesk {
     boolean start(Batch batch, Set<LineWarning> confirmed) {
         product.tick();
         Actor actor = batch.needsApproval() ? Actor.operator(Desk.SECOND) : Actor.caller(Product.SHOP);
-        return batches.start(batch.id(), actor, batch.digest(), confirmed) instanceof Batches.Answer.Done;
+        return batches.start(batch.id(), actor, batch.digest(), confirmed) instanceof Batches.CommandResult.Done;
     }
 
     boolean pause(long id, boolean byOperator) {
         product.tick();
-        return batches.pause(id, actor(byOperator)) instanceof Batches.Answer.Done;
+        return batches.pause(id, actor(byOperator)) instanceof Batches.CommandResult.Done;
     }
 
     /** An operator ends any pause that does not end by itself at midnight. */
@@ -129,13 +129,13 @@ final class BatchDesk {
 
     boolean cancel(long id) {
         product.tick();
-        return batches.cancel(id, Actor.operator(Desk.FIRST), "wrong file") instanceof Batches.Answer.Done;
+        return batches.cancel(id, Actor.operator(Desk.FIRST), "wrong file") instanceof Batches.CommandResult.Done;
     }
 
     /** Returns the id of the new batch; null if that is rejected. */
     Long checkAgain(long id, boolean byOperator) {
         product.tick();
-        return batches.checkAgain(id, actor(byOperator)) instanceof Batches.Answer.Done done
+        return batches.checkAgain(id, actor(byOperator)) instanceof Batches.CommandResult.Done done
                 ? done.batch().id()
                 : null;
     }
@@ -170,7 +170,7 @@ final class BatchDesk {
 
     boolean markHandled(long id, int seenLines) {
         product.tick();
-        return batches.markHandled(id, Desk.FIRST, seenLines, "wrong file") instanceof Batches.Answer.Done;
+        return batches.markHandled(id, Desk.FIRST, seenLines, "wrong file") instanceof Batches.CommandResult.Done;
     }
 
     private static Actor actor(boolean isOperator) {

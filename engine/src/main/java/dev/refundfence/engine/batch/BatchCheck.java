@@ -108,7 +108,7 @@ final class BatchCheck {
                         totals.put(List.of(total.provider(), total.amount().currency()), total));
     }
 
-    /** Returns whether any verdict was stored; false, for example, while the next line needs a provider that does not answer. */
+    /** Returns whether any verdict was stored; false, for example, while the next line needs a provider that does not respond. */
     boolean checkChunk() {
         List<BatchLinesRecord> lines = transactions.read(this::readChunkAndLoadVariants);
         Map<Integer, BatchLine.Request> requests = lines.stream()
@@ -127,14 +127,14 @@ final class BatchCheck {
                         .map(payment -> payment.providerRef().providerPaymentId())
                         .toList());
         Map<Integer, ProviderRef> paymentsToFetch = paymentsToFetch(lines, requests);
-        Map<ProviderRef, FetchResult> answers =
+        Map<ProviderRef, FetchResult> fetched =
                 providers.payments().fetchAll(new LinkedHashSet<>(paymentsToFetch.values()), MAX_CHUNK_TIME);
         long began = System.nanoTime();
         List<BatchVerdictsRecord> verdicts = new ArrayList<>();
         for (BatchLinesRecord line : lines) {
             BatchLine.Request request = requests.get(line.getLine());
             ProviderRef asked = paymentsToFetch.get(line.getLine());
-            FetchResult shown = asked == null ? FetchResult.NOTHING : answers.get(asked);
+            FetchResult shown = asked == null ? FetchResult.NOTHING : fetched.get(asked);
             if (shown == null) {
                 break;
             }

@@ -42,24 +42,24 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
     /** A batch starts with a <em>trial</em>: only this many lines are accepted until it is clear that they will not pause it. */
     static final int TRIAL_LINES = 10;
 
-    // Adyen's webhooks come within seconds or minutes. A bank's answer may take days, and must not hold the others up.
-    private static final Duration LONGEST_WAIT_FOR_ANSWER = Duration.ofMinutes(5);
+    // Adyen's webhooks come within seconds or minutes. A bank's result may take days, and must not hold the others up.
+    private static final Duration MAX_WAIT_FOR_RESULT = Duration.ofMinutes(5);
 
     // The window is large enough that eight tickets bought with one closed card do not pause the batch.
-    private static final int REFUNDS_JUDGED_TOGETHER = 50;
+    private static final int WINDOW_SIZE = 50;
 
-    private static final int FEWEST_FAILURES = TRIAL_LINES / 2 + 1;
+    private static final int MIN_FAILURES = TRIAL_LINES / 2 + 1;
 
     // These causes are not counted. A low balance has a separate pause, which ends automatically. A problem with one
     // seller says nothing about the other lines.
-    private static final Set<ReviewReason> NO_FAILURES = Set.of(
+    private static final Set<ReviewReason> UNCOUNTED_REASONS = Set.of(
             ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.SELLER_BALANCE_LOW, ReviewReason.SELLER_DISCONNECTED);
 
     private static final Condition HAS_FAILED = REFUND_JOBS
             .BATCH_STATUS
             .in(RefundState.FAILED.word(), RefundState.RETURNED.word())
             .or(REFUND_JOBS.BATCH_STATUS.in(Stream.of(ReviewReason.values())
-                    .filter(reason -> !NO_FAILURES.contains(reason))
+                    .filter(reason -> !UNCOUNTED_REASONS.contains(reason))
                     .map(reason -> new WaitsFor.Review(reason).word())
                     .toList()));
 
@@ -76,8 +76,8 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
     Optional<String> findCauseToPause() {
         return countByCause().stream()
                 .filter(failures ->
-                        failures.sinceResume() >= FEWEST_FAILURES && failures.sinceResume() > failures.total() / 2)
-                .filter(this::areMostOfTheirStretch)
+                        failures.sinceResume() >= MIN_FAILURES && failures.sinceResume() > failures.total() / 2)
+                .filter(this::areMostOfTheirWindow)
                 .map(Failures::cause)
                 .findFirst();
     }
@@ -97,39 +97,39 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
                 .fetch(Records.mapping(Failures::new));
     }
 
-    private boolean areMostOfTheirStretch(Failures failures) {
+    private boolean areMostOfTheirWindow(Failures failures) {
         Field<Boolean> hasThisCause = DSL.field(HAS_FAILED.and(CAUSE.eq(failures.cause())));
         Field<String> seller = DSL.field(DSL.select(PAYMENTS.SELLER)
                 .from(PAYMENTS)
                 .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)));
-        List<Judged> stretch = sql.select(hasThisCause, seller)
+        List<CountedRefund> window = sql.select(hasThisCause, seller)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()), REFUND_JOBS.CREATED_AT.le(failures.latestAcceptedAt()))
                 .orderBy(REFUND_JOBS.CREATED_AT.desc())
-                .limit(REFUNDS_JUDGED_TOGETHER)
-                .fetch(row -> new Judged(Boolean.TRUE.equals(row.value1()), row.value2()));
-        if (countFailed(stretch) <= stretch.size() / 2) {
+                .limit(WINDOW_SIZE)
+                .fetch(row -> new CountedRefund(Boolean.TRUE.equals(row.value1()), row.value2()));
+        if (countFailed(window) <= window.size() / 2) {
             return false;
         }
-        // Files are sorted by seller, so one restricted account can fill a whole stretch.
-        List<String> failing = stretch.stream()
-                .filter(Judged::hasFailed)
+        // Files are sorted by seller, so one restricted account can fill a whole window.
+        List<String> failing = window.stream()
+                .filter(CountedRefund::hasFailed)
                 .flatMap(refund -> Stream.ofNullable(refund.seller()))
                 .toList();
         if (failing.isEmpty() || !hasSeveralSellers()) {
             return true;
         }
         String worst = Collections.max(failing, Comparator.comparingInt(one -> Collections.frequency(failing, one)));
-        List<Judged> others = stretch.stream()
-                .filter(refund -> !worst.equals(refund.seller()))
-                .toList();
-        return countFailed(others) >= FEWEST_FAILURES && countFailed(others) > others.size() / 2;
+        List<CountedRefund> others =
+                window.stream().filter(refund -> !worst.equals(refund.seller())).toList();
+        return countFailed(others) >= MIN_FAILURES && countFailed(others) > others.size() / 2;
     }
 
-    private record Judged(boolean hasFailed, @Nullable String seller) {}
+    private record CountedRefund(
+            boolean hasFailed, @Nullable String seller) {}
 
-    private static long countFailed(List<Judged> refunds) {
-        return refunds.stream().filter(Judged::hasFailed).count();
+    private static long countFailed(List<CountedRefund> refunds) {
+        return refunds.stream().filter(CountedRefund::hasFailed).count();
     }
 
     /** The merchant's own payments count as those of one more seller. */
@@ -151,17 +151,18 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         long undecided = TRIAL_LINES
                 - trial.size()
                 + trial.stream()
-                        .filter(refund -> awaitsFirstTry(refund) || awaitsAnswer(refund, now))
+                        .filter(refund -> awaitsFirstTry(refund) || awaitsResult(refund, now))
                         .count();
-        int commonest = countByCause().stream().mapToInt(Failures::total).max().orElse(0);
+        int mostOfOneCause =
+                countByCause().stream().mapToInt(Failures::total).max().orElse(0);
         // One seller's failures cause no pause, so they must not keep the trial open either.
-        return commonest + undecided >= FEWEST_FAILURES
+        return mostOfOneCause + undecided >= MIN_FAILURES
                 && (undecided > 0 || !hasSeveralSellers() || findCauseToPause().isPresent());
     }
 
-    /** Whether the trial, at that time, waited for the provider's final answer about any of its refunds. */
-    boolean awaitsAnswers(Instant at) {
-        return readTrialRefunds().stream().anyMatch(refund -> awaitsAnswer(refund, at));
+    /** Whether the trial, at that time, waited for the provider's final result for any of its refunds. */
+    boolean awaitsResults(Instant at) {
+        return readTrialRefunds().stream().anyMatch(refund -> awaitsResult(refund, at));
     }
 
     /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
@@ -182,12 +183,12 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         };
     }
 
-    private static boolean awaitsAnswer(RefundJobsRecord refund, Instant now) {
+    private static boolean awaitsResult(RefundJobsRecord refund, Instant now) {
         boolean isUnderWay = refund.getState() == RefundState.RUNNING
                 || (refund.getState() == RefundState.READY
                         && !(refund.getWaitsFor() instanceof WaitsFor.Held)
                         && !WaitsFor.forSeller().contains(refund.getWaitsFor()));
         Instant sentAt = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
-        return isUnderWay && now.isBefore(sentAt.plus(LONGEST_WAIT_FOR_ANSWER));
+        return isUnderWay && now.isBefore(sentAt.plus(MAX_WAIT_FOR_RESULT));
     }
 }

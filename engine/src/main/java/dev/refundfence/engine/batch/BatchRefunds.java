@@ -95,8 +95,8 @@ final class BatchRefunds {
         var cancellations = new Cancellations(transactions);
         int cancelled = 0;
         for (long id : candidates) {
-            CancellationResult answer = cancellations.cancelAsRequester(id, "batch " + batchId, BATCH_CANCELLED);
-            if (answer instanceof CancellationResult.Cancelled && ++cancelled == CANCELS_PER_STEP) {
+            CancellationResult result = cancellations.cancelAsRequester(id, "batch " + batchId, BATCH_CANCELLED);
+            if (result instanceof CancellationResult.Cancelled && ++cancelled == CANCELS_PER_STEP) {
                 break;
             }
         }

@@ -285,7 +285,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     /**
      * The batches that have lines to check or submit, but that no {@link BatchRunner} has advanced after {@code since}: a step keeps failing,
-     * a thread has died, or a provider does not answer the check. A batch that waits for a person or for its refunds is not stuck.
+     * a thread has died, or a provider does not respond during the check. A batch that waits for a person or for its refunds is not stuck.
      */
     public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
         return sql
@@ -301,7 +301,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     private static boolean waitsForItsRefunds(DSLContext sql, BatchesRecord row, Instant since) {
-        if (row.getOnTrial() && new BatchFailures(sql, row).awaitsAnswers(since)) {
+        if (row.getOnTrial() && new BatchFailures(sql, row).awaitsResults(since)) {
             return true;
         }
         long id = row.getId();

@@ -52,12 +52,12 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         }
     }
 
-    public sealed interface Answer {
+    public sealed interface CommandResult {
         /** The command has taken effect, now or earlier. */
-        record Done(Batch batch) implements Answer {}
+        record Done(Batch batch) implements CommandResult {}
 
         /** Nothing was changed. {@code message} names the fix, in English. */
-        record Rejected(RejectionReason reason, String message) implements Answer {}
+        record Rejected(RejectionReason reason, String message) implements CommandResult {}
     }
 
     public enum RejectionReason implements LowerCaseEnum {
@@ -128,7 +128,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * @param digest the {@link Batch#digest} of the preview that the actor has seen
      * @param confirmed the warnings that the actor confirms. A line with any other warning is rejected, and goes to the inbox
      */
-    public Answer start(long id, Actor actor, String digest, Set<LineWarning> confirmed) {
+    public CommandResult start(long id, Actor actor, String digest, Set<LineWarning> confirmed) {
         return runCommand(id, actor, (sql, row) -> {
             String operator = actor.operator();
             if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
@@ -200,7 +200,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /** Pauses a started batch: it submits no further line. Its {@linkplain BatchReports#countOpenRefunds open refunds} can still be paid. */
-    public Answer pause(long id, Actor actor) {
+    public CommandResult pause(long id, Actor actor) {
         return runCommandInAnyMode(id, actor, (sql, row) -> {
             if (!isRunningOrPaused(row)) {
                 return wrongState(row, "paused");
@@ -225,7 +225,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /** Ends a pause. The batch pauses again if another send is rejected for a low balance, or the daily limit is still reached. */
-    public Answer resume(long id, Actor actor) {
+    public CommandResult resume(long id, Actor actor) {
         return runCommand(id, actor, (sql, row) -> {
             if (row.getState() != BatchState.PAUSED) {
                 return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
@@ -243,8 +243,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * Stops the batch for good; before the approval, this rejects it. No further line is submitted, and the refunds that cannot have been
      * paid are cancelled. {@link BatchRunner} keeps trying to cancel the others until all have ended.
      */
-    public Answer cancel(long id, Actor actor, @Nullable String reason) {
-        Answer answer = runCommand(id, actor, (sql, row) -> switch (row.getState()) {
+    public CommandResult cancel(long id, Actor actor, @Nullable String reason) {
+        CommandResult result = runCommand(id, actor, (sql, row) -> switch (row.getState()) {
             case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
@@ -253,10 +253,10 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 yield null;
             }
         });
-        if (answer instanceof Answer.Done) {
+        if (result instanceof CommandResult.Done) {
             BatchRefunds.cancel(transactions, id);
         }
-        return answer;
+        return result;
     }
 
     /**
@@ -264,7 +264,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * that an upload by the actor would need. The lines stay in the inbox until it is started. If this batch has not started, it is cancelled.
      * Repeating the command returns the same new batch, unless that is cancelled, or has started and this one is still in the inbox.
      */
-    public Answer checkAgain(long id, Actor actor) {
+    public CommandResult checkAgain(long id, Actor actor) {
         String operator = actor.operator();
         if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
             return reject(RejectionReason.NOT_ALLOWED, "checking a batch again requires the reviewer role");
@@ -282,11 +282,11 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             }
             BatchesRecord earlier = Rechecks.findLast(sql, row);
             if (earlier != null && (earlier.getStartedAt() == null || row.getUnhandledLines() == 0)) {
-                return new Answer.Done(Batch.of(earlier));
+                return new CommandResult.Done(Batch.of(earlier));
             }
 
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.CHECK_BATCH_AGAIN, null);
-            return new Answer.Done(Batch.of(Rechecks.insert(sql, row, actor)));
+            return new CommandResult.Done(Batch.of(Rechecks.insert(sql, row, actor)));
         });
     }
 
@@ -297,7 +297,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      *
      * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If that number has changed since, nothing is marked
      */
-    public Answer markHandled(long id, String operator, int seenLines, String reason) {
+    public CommandResult markHandled(long id, String operator, int seenLines, String reason) {
         UnpaidLines.Count count = transactions
                 .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), BATCHES.UNHANDLED_LINES.gt(0)))
                 .map(row -> new UnpaidLines(transactions, row).count())
@@ -327,18 +327,18 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
          * committed too.
          */
         @Nullable
-        Answer apply(DSLContext sql, BatchesRecord row);
+        CommandResult apply(DSLContext sql, BatchesRecord row);
     }
 
     /** Runs a command that is rejected in recovery mode, with a {@link RecoveryModeException}. */
-    private Answer runCommand(long id, Actor actor, Command command) {
+    private CommandResult runCommand(long id, Actor actor, Command command) {
         return runCommandInAnyMode(id, actor, (sql, row) -> {
             RecoveryMode.requireOff(sql);
             return command.apply(sql, row);
         });
     }
 
-    private Answer runCommandInAnyMode(long id, Actor actor, Command command) {
+    private CommandResult runCommandInAnyMode(long id, Actor actor, Command command) {
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
             return reject(RejectionReason.NOT_ALLOWED, "changing a batch requires the reviewer or approver role");
         }
@@ -349,8 +349,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                     || (actor.operator() == null && !new Caller(row.getCaller()).equals(actor.caller()))) {
                 return reject(RejectionReason.NOT_FOUND, "there is no batch " + id);
             }
-            Answer answer = command.apply(sql, row);
-            return answer == null ? new Answer.Done(Batch.of(row)) : answer;
+            CommandResult result = command.apply(sql, row);
+            return result == null ? new CommandResult.Done(Batch.of(row)) : result;
         });
     }
 
@@ -364,13 +364,13 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 || (pause == BatchPauseReason.MANY_FAILURES && row.getUploadedBy() != null);
     }
 
-    private static Answer wrongState(BatchesRecord row, String wanted) {
+    private static CommandResult wrongState(BatchesRecord row, String wanted) {
         return reject(
                 RejectionReason.WRONG_STATE, "the batch is " + row.getState().word() + ", so it cannot be " + wanted);
     }
 
-    private static Answer reject(RejectionReason rejectionReason, String message) {
-        return new Answer.Rejected(rejectionReason, message);
+    private static CommandResult reject(RejectionReason rejectionReason, String message) {
+        return new CommandResult.Rejected(rejectionReason, message);
     }
 
     /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */

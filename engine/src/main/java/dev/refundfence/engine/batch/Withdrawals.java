@@ -52,8 +52,8 @@ public final class Withdrawals {
 
     /** As {@link Cancellations#cancelAsOperator}, but a key that a batch lists is known even without a refund. */
     public CancellationResult cancelAsOperator(RefundKey key, String operator) {
-        CancellationResult answer = cancellations.cancelAsOperator(key, operator);
-        return withdrawLines(key, answer, next -> cancelAndAudit(next, operator, null, null));
+        CancellationResult result = cancellations.cancelAsOperator(key, operator);
+        return withdrawLines(key, result, next -> cancelAndAudit(next, operator, null, null));
     }
 
     /** As {@link Cancellations#dismissRejected}. */
@@ -67,10 +67,10 @@ public final class Withdrawals {
 
     /** As {@link Cancellations#cancelFromWorkflow}. */
     public CancellationResult cancelFromWorkflow(RefundKey key) {
-        CancellationResult answer = cancellations.cancelFromWorkflow(key);
-        return answer instanceof CancellationResult.Cancelled
-                ? withdrawLines(key, answer, next -> cancelAndAudit(next, Cancellations.TEMPORAL_USER, null, null))
-                : answer;
+        CancellationResult result = cancellations.cancelFromWorkflow(key);
+        return result instanceof CancellationResult.Cancelled
+                ? withdrawLines(key, result, next -> cancelAndAudit(next, Cancellations.TEMPORAL_USER, null, null))
+                : result;
     }
 
     /**
@@ -123,21 +123,21 @@ public final class Withdrawals {
             return first;
         }
         RefundKey current = key;
-        CancellationResult answer = first instanceof CancellationResult.NotFound ? cancel.apply(key) : first;
-        while (hasSuccessor(current, answer) && cancellations.waiveIfUnpaid(current)) {
+        CancellationResult result = first instanceof CancellationResult.NotFound ? cancel.apply(key) : first;
+        while (hasSuccessor(current, result) && cancellations.waiveIfUnpaid(current)) {
             current = successorOf(current);
-            answer = cancel.apply(current);
+            result = cancel.apply(current);
         }
-        if (answer instanceof CancellationResult.Cancelled
-                || answer instanceof CancellationResult.CancelledBeforeRequest) {
+        if (result instanceof CancellationResult.Cancelled
+                || result instanceof CancellationResult.CancelledBeforeRequest) {
             markWaitingLines(current);
             findPredecessors(key).forEach(cancellations::waiveIfUnpaid);
         }
         // A cancelled refund tells the caller more than its successor's tombstone.
         return first instanceof CancellationResult.Cancelled
-                        && answer instanceof CancellationResult.CancelledBeforeRequest
+                        && result instanceof CancellationResult.CancelledBeforeRequest
                 ? first
-                : answer;
+                : result;
     }
 
     /** If the key is a line's successor key, the keys that the line has used up before it. */
@@ -156,8 +156,8 @@ public final class Withdrawals {
                 .toList();
     }
 
-    private boolean hasSuccessor(RefundKey key, CancellationResult answer) {
-        if (!(answer instanceof CancellationResult.Cancelled || answer instanceof CancellationResult.Closed)) {
+    private boolean hasSuccessor(RefundKey key, CancellationResult result) {
+        if (!(result instanceof CancellationResult.Cancelled || result instanceof CancellationResult.Closed)) {
             return false;
         }
         return transactions.read(sql -> {

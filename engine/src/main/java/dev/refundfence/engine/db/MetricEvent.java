@@ -9,23 +9,23 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event for the metrics. An event named {@code ...Requested} is reported for every request, whatever its answer. A change in the
+ * An event for the metrics. An event named {@code ...Requested} is reported for every request, whatever its result. A change in the
  * database is reported after its COMMIT is confirmed, so it is not counted if that confirmation is lost. A <em>claim</em> is a worker's
  * exclusive right, for the time of a lease, to make one provider call for a refund and to write the result.
  */
 public sealed interface MetricEvent {
 
     /** A caller requested a refund, over HTTP or through Temporal. */
-    record RefundRequested(IntakeResult answer) implements MetricEvent {}
+    record RefundRequested(IntakeResult result) implements MetricEvent {}
 
     /** A worker tried to claim a refund. */
-    record ClaimRequested(ClaimResult answer) implements MetricEvent {}
+    record ClaimRequested(ClaimResult result) implements MetricEvent {}
 
     /** A worker that has claimed a refund asked the database whether it may call the provider now. */
-    record ProviderCallRequested(BeginCallResult answer) implements MetricEvent {}
+    record ProviderCallRequested(BeginCallResult result) implements MetricEvent {}
 
     /** A worker tried to write the result of its claim. */
-    record ResultWriteRequested(WriteResult answer) implements MetricEvent {}
+    record ResultWriteRequested(WriteResult result) implements MetricEvent {}
 
     /** A provider's response was stored after the claim that made the call had ended. */
     record LateResponse() implements MetricEvent {}

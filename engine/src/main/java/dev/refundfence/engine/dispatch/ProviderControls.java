@@ -46,7 +46,7 @@ public record ProviderControls(Transactions transactions) {
      * @param changedAt when that was. A request to resume must repeat this time, so that it lifts only the pause that the operator saw;
      *     null if never changed
      * @param slowdown how far the provider's 429s have lowered our rate, at the time of reading
-     * @param breakerOpenedAt since when first sends wait because several in a row got no answer; null while the circuit breaker is closed
+     * @param breakerOpenedAt since when first sends wait because several in a row got no response; null while the circuit breaker is closed
      */
     public record ProviderControl(
             String provider,

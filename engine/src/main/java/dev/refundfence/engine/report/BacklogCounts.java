@@ -135,9 +135,9 @@ public record BacklogCounts(Transactions transactions) {
      *
      * @param hoursAgo 0 for the last sixty minutes, up to 23
      * @param all the number of calls: requests to pay a refund (sends), and queries for its status
-     * @param errors the calls that did not reach the provider or got no usable answer
+     * @param errors the calls that did not reach the provider or got no usable response
      * @param sent all sends that were started, including unknown and failed ones
-     * @param unknown the sends without a usable answer
+     * @param unknown the sends without a usable response
      * @param failed the sends that were rejected, failed or did not get through
      */
     public record HourlyCalls(

@@ -150,7 +150,7 @@ public record Stalls(
         return null;
     }
 
-    /** Finds a refund whose last two calls of this kind got no answer, if no other refund's call got one either. */
+    /** Finds a refund whose last two calls of this kind got no response, if no other refund's call got one either. */
     private static Optional<QueuedRefund> findUnansweredTwice(
             DSLContext sql, Account account, List<QueuedRefund> sample, NextAction kind, Instant since) {
         Function<QueuedRefund, Instant> begun =
@@ -176,7 +176,7 @@ public record Stalls(
     }
 
     // Whether the provider has answered a call of this kind for the account since the given time; an answered send
-    // counts for lookups too. Reads the observations from the newest, and stops at the first that is an answer or is
+    // counts for lookups too. Reads the observations from the newest, and stops at the first that is a response or is
     // too old.
     private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
         // Lookups go on while sends are paused, so an answered lookup does not show that sends are working.

@@ -174,7 +174,7 @@ public final class Resolutions {
         if (!permissions.hasRole(proposal.proposedBy(), OperatorPermissions.Role.REVIEWER)) {
             return new Rejected(Obstacle.ROLE_MISSING, "making a decision requires the reviewer role");
         }
-        ResolutionResult answer = runDecision(null, (sql, read) -> {
+        ResolutionResult result = runDecision(null, (sql, read) -> {
             Subject subject = proposal.subject();
             LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(sql, subject, read) : null;
             if (locked == null) {
@@ -199,11 +199,11 @@ public final class Resolutions {
                     : rollBackWith(rejected);
         });
 
-        return answer instanceof AwaitingApproval waiting
+        return result instanceof AwaitingApproval waiting
                         && mode == DecisionMode.SINGLE
                         && isTransferWithinAloneLimits(proposal)
                 ? confirmTransferAlone(waiting)
-                : answer;
+                : result;
     }
 
     private boolean isTransferWithinAloneLimits(Proposal proposal) {
@@ -459,7 +459,7 @@ public final class Resolutions {
                 return decision.make(sql, read);
             });
             return switch (step) {
-                case ResolutionResult answer -> answer;
+                case ResolutionResult result -> result;
                 case ReadFirst(PaymentQuery query, Instant at) ->
                     runDecision(new PaymentReadRules.CompletedRead(paymentReader.apply(query), at), decision);
             };

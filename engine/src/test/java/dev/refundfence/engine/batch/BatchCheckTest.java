@@ -336,8 +336,8 @@ class BatchCheckTest {
                         shop.start(id, CALLER),
                         shop.start(id, Actor.caller(new Caller("kiosk"))),
                         shop.batches.start(id, BOB, "another digest", Set.of())))
-                .extracting(
-                        answer -> ((Batches.Answer.Rejected) answer).reason().word())
+                .extracting(answer ->
+                        ((Batches.CommandResult.Rejected) answer).reason().word())
                 .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_mismatch");
         shop.runAndSend();
         assertThat(shop.sends()).isZero();
@@ -347,11 +347,11 @@ class BatchCheckTest {
     void batch_cannot_be_approved_after_uploader_loses_reviewer_role() {
         long id = shop.checked(Actor.operator("removed"), tickets(1));
 
-        Batches.Answer answer = shop.start(id, BOB);
+        Batches.CommandResult answer = shop.start(id, BOB);
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();
-        assertThat(((Batches.Answer.Rejected) answer).reason().word()).isEqualTo("author_removed");
+        assertThat(((Batches.CommandResult.Rejected) answer).reason().word()).isEqualTo("author_removed");
     }
 
     @Test
@@ -374,7 +374,7 @@ class BatchCheckTest {
         shop.approvalAbove = Map.of("EUR", 5_000L);
         long id = shop.checked(
                 CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
-        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
+        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.CommandResult.Rejected.class);
 
         shop.confirm(id, BOB);
         shop.runAndSend();

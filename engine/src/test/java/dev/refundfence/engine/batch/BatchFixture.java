@@ -159,7 +159,9 @@ public final class BatchFixture implements AutoCloseable {
 
     /** Returns the id of the new batch, after its check. */
     long checkedAgain(long id, Actor by) {
-        long again = ((Batches.Answer.Done) batches.checkAgain(id, by)).batch().id();
+        long again = ((Batches.CommandResult.Done) batches.checkAgain(id, by))
+                .batch()
+                .id();
         checkUploads();
         return again;
     }
@@ -171,20 +173,20 @@ public final class BatchFixture implements AutoCloseable {
     /** Uploaded by Ann, and approved by Bob. */
     public long approved(List<BatchLine.Request> requests) {
         long id = checked(ANN, requests);
-        assertThat(start(id, BOB)).isInstanceOf(Batches.Answer.Done.class);
+        assertThat(start(id, BOB)).isInstanceOf(Batches.CommandResult.Done.class);
         return id;
     }
 
-    Batches.Answer start(long id, Actor by) {
+    Batches.CommandResult start(long id, Actor by) {
         return confirm(id, by, Set.of());
     }
 
     /** Starts the batch and confirms every warning. */
-    Batches.Answer confirm(long id, Actor by) {
+    Batches.CommandResult confirm(long id, Actor by) {
         return confirm(id, by, Set.of(LineWarning.values()));
     }
 
-    Batches.Answer confirm(long id, Actor by, Set<LineWarning> warnings) {
+    Batches.CommandResult confirm(long id, Actor by, Set<LineWarning> warnings) {
         return batches.start(id, by, batch(id).digest(), warnings);
     }
 

@@ -74,7 +74,7 @@ class BatchRecoveryTest {
 
         assertThat(shop.sends()).isZero();
         assertThat(shop.batch(notStarted).state()).isEqualTo(BatchState.CHECKED);
-        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.CommandResult.Rejected.class);
 
         shop.batches.resume(id, ANN);
         shop.runAndSend();

@@ -250,7 +250,7 @@ class BatchRunTest {
 
         shop.batches.pause(id, CALLER);
 
-        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.CommandResult.Rejected.class);
     }
 
     @Test

@@ -346,7 +346,7 @@ class LineSearchTest {
 
     private long started(BatchLine... lines) {
         long id = checked(lines);
-        assertThat(fixture.start(id, BOB)).isInstanceOf(Batches.Answer.Done.class);
+        assertThat(fixture.start(id, BOB)).isInstanceOf(Batches.CommandResult.Done.class);
         return id;
     }
 

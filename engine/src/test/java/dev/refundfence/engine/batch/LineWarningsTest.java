@@ -107,8 +107,8 @@ class LineWarningsTest {
                 .containsExactly(tuple(3, 1, List.of(new BatchReports.WarnedLines(Set.of(REPEATS_LINE), 2, 4_000))));
 
         shop.start(id, CALLER);
-        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Done.class);
-        assertThat(shop.confirm(id, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
+        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.CommandResult.Done.class);
+        assertThat(shop.confirm(id, CALLER)).isInstanceOf(Batches.CommandResult.Rejected.class);
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(REJECTED, 2));

@@ -56,8 +56,8 @@ class UnpaidLinesTest {
                 .extracting(LineResult::key)
                 .startsWith("k-1:again")
                 .endsWith("k-10:again", "k-11");
-        assertThat(shop.start(again, ANN)).isInstanceOf(Batches.Answer.Rejected.class);
-        assertThat(shop.start(again, CALLER)).isInstanceOf(Batches.Answer.Rejected.class);
+        assertThat(shop.start(again, ANN)).isInstanceOf(Batches.CommandResult.Rejected.class);
+        assertThat(shop.start(again, CALLER)).isInstanceOf(Batches.CommandResult.Rejected.class);
         shop.start(again, BOB);
         shop.runAndSend();
         assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 11));
@@ -119,7 +119,7 @@ class UnpaidLinesTest {
         shop.batches.cancel(wrong, ANN, "4.50 for 15.00");
         shop.runWithoutSends();
         assertThat(shop.batches.markHandled(wrong, "ann", 11, "a corrected file follows"))
-                .isInstanceOf(Batches.Answer.Done.class);
+                .isInstanceOf(Batches.CommandResult.Done.class);
 
         long corrected = shop.approved(tickets(12));
         shop.runAndSend();
@@ -184,7 +184,7 @@ class UnpaidLinesTest {
         long id = shop.approved(
                 List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
-        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Done.class);
+        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.CommandResult.Done.class);
         shop.runWithoutSends();
         assertThat(shop.batch(id).unhandledLines()).isZero();
 
@@ -264,7 +264,8 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         shop.decline("k-1");
 
-        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Rejected.class);
+        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours"))
+                .isInstanceOf(Batches.CommandResult.Rejected.class);
 
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
     }
@@ -275,7 +276,8 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         long newer = shop.approved(List.of(line("k-1", "order-1", 1_500L), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
-        assertThat(shop.batches.markHandled(newer, "ann", 1, "b is not ours")).isInstanceOf(Batches.Answer.Done.class);
+        assertThat(shop.batches.markHandled(newer, "ann", 1, "b is not ours"))
+                .isInstanceOf(Batches.CommandResult.Done.class);
         shop.runWithoutSends();
 
         shop.decline("k-1");
@@ -303,7 +305,7 @@ class UnpaidLinesTest {
         long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), BOB);
 
         assertThat(shop.start(again, ANN)).hasFieldOrPropertyWithValue("reason", Batches.RejectionReason.OWN_BATCH);
-        assertThat(shop.start(again, BOB)).isInstanceOf(Batches.Answer.Done.class);
+        assertThat(shop.start(again, BOB)).isInstanceOf(Batches.CommandResult.Done.class);
     }
 
     @Test
@@ -314,8 +316,8 @@ class UnpaidLinesTest {
                         shop.batches.checkAgain(id, CALLER),
                         shop.batches.checkAgain(id, Batches.Actor.operator("removed")),
                         shop.batches.checkAgain(id, ANN)))
-                .extracting(
-                        answer -> ((Batches.Answer.Rejected) answer).reason().word())
+                .extracting(answer ->
+                        ((Batches.CommandResult.Rejected) answer).reason().word())
                 .containsExactly("not_allowed", "not_allowed", "wrong_state");
     }
 

@@ -18,7 +18,7 @@ import dev.refundfence.engine.batch.BatchReports.Progress;
 import dev.refundfence.engine.batch.BatchReports.Total;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
-import dev.refundfence.engine.batch.Batches.Answer;
+import dev.refundfence.engine.batch.Batches.CommandResult;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.dispatch.ProviderControls;
@@ -251,8 +251,8 @@ class BatchPagesController {
             @RequestParam(defaultValue = "") Set<LineWarning> confirm,
             CurrentUser user,
             RedirectAttributes redirect) {
-        Answer answer = batches.start(id, Actor.operator(user.name()), digest, confirm);
-        return redirectWithNotice(id, answer, message("batch.approved"), redirect);
+        CommandResult result = batches.start(id, Actor.operator(user.name()), digest, confirm);
+        return redirectWithNotice(id, result, message("batch.approved"), redirect);
     }
 
     @GetMapping("/desk/batch/pause")
@@ -305,9 +305,9 @@ class BatchPagesController {
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
     String checkAgain(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
-        Answer answer = batches.checkAgain(id, Actor.operator(user.name()));
+        CommandResult result = batches.checkAgain(id, Actor.operator(user.name()));
         return redirectWithNotice(
-                answer instanceof Answer.Done done ? done.batch().id() : id, answer, null, redirect);
+                result instanceof CommandResult.Done done ? done.batch().id() : id, result, null, redirect);
     }
 
     /** {@code seen} is how many unpaid lines the page showed. */
@@ -353,8 +353,8 @@ class BatchPagesController {
     }
 
     private static String redirectWithNotice(
-            long id, Answer answer, @Nullable String successText, RedirectAttributes redirect) {
-        if (answer instanceof Answer.Rejected rejected) {
+            long id, CommandResult result, @Nullable String successText, RedirectAttributes redirect) {
+        if (result instanceof CommandResult.Rejected rejected) {
             Notice.flashRejection(
                     redirect, message("obstacle." + rejected.reason().word()));
         } else if (successText != null) {

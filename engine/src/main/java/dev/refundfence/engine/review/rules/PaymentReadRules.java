@@ -57,8 +57,8 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 && !facts.history().isAccountNoLongerConfigured();
     }
 
-    /** The provider's answer to {@link #requiredQuery}, whose refunds are stored already, and the database's time before that call. */
-    public record CompletedRead(PaymentRead answer, Instant askedAt) {}
+    /** The provider's response to {@link #requiredQuery}, whose refunds are stored already, and the database's time before that call. */
+    public record CompletedRead(PaymentRead response, Instant askedAt) {}
 
     /** Whether the decision is a manual payout that must pass the send rules. */
     public boolean passesGate(Resolution resolution) {
@@ -88,11 +88,11 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     facts.disputed(),
                     isRefundWithoutPaymentAwaited
                             || books.mayOtherUnpaidRefundStillBePaid(payout, contract, askedAt(read)),
-                    read == null ? PaymentRead.NOT_READ : read.answer(),
+                    read == null ? PaymentRead.NOT_READ : read.response(),
                     Set.of()));
         }
         return resolution == Resolution.RECORD_TRANSFER && read != null
-                ? rejectionToConfirmTransfer(read.answer())
+                ? rejectionToConfirmTransfer(read.response())
                 : null;
     }
 
