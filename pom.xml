@@ -13,7 +13,7 @@
 
   <groupId>dev.refundfence</groupId>
   <artifactId>refund-fence</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Refund Fence</name>
   <description>A refund processor that cannot pay twice: Temporal workflows, fenced MySQL writes.</description>
