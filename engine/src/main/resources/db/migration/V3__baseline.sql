@@ -1,5 +1,5 @@
 -- All tables of Refund Fence, for MySQL 8.4 or newer and MariaDB 11.4 or newer. Start with refund_jobs.
--- Edit this file until 0.3.0 is released. After that, change a table in a new migration (CONTRIBUTING.md).
+-- This file was released in 0.3.0 and must not change. To change a table, add a migration (CONTRIBUTING.md).
 -- The numbering starts at 3, so that this schema can never be mistaken for one of the unsupported schemas 1 and 2.
 --
 -- Text is compared byte for byte (utf8mb4_bin), so A and a are different keys.
