@@ -16,7 +16,7 @@
   <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Refund Fence</name>
-  <description>A refund processor that cannot pay twice: Temporal workflows, fenced MySQL writes.</description>
+  <description>A refund service built on Temporal workflows and fenced MySQL writes.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "refunds",
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class,
-        description = "A refund processor that cannot pay twice.",
+        description = "A refund service built on Temporal workflows and fenced MySQL writes.",
         subcommands = {
             Migrate.class,
             Serve.class,

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.springframework.web.client.HttpClientErrorException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -85,7 +86,12 @@ final class TestPaymentCommand implements Callable<Integer> {
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
         // The ledger is called first, because it rejects a reused id with another amount. The application would take a
         // higher amount as a further capture, and miss the mistake.
-        ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
+        try {
+            ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
+        } catch (HttpClientErrorException.Conflict e) {
+            throw new IllegalArgumentException(
+                    "payment " + id + " already exists with another amount or currency; choose a new ID", e);
+        }
         if (new HttpRefundClient(application, StackCaller.NAME, LoginFile.callerSecret(LocalStack.folder()))
                         .register(payment)
                 instanceof Registration.Rejected rejected) {

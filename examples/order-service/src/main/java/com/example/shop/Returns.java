@@ -4,11 +4,15 @@ import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
 import dev.refundfence.core.Money;
+import dev.refundfence.spring.KeyReusedException;
 import dev.refundfence.spring.RefundListener;
 import dev.refundfence.spring.Refunds;
 import java.util.List;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -51,5 +55,10 @@ class Returns implements RefundListener {
     @GetMapping
     public List<String> outcomes(@PathVariable String id) {
         return database.queryForList("SELECT state FROM refund_outcomes WHERE return_id = ? ORDER BY id", String.class, id);
+    }
+
+    @ExceptionHandler
+    public ProblemDetail rejectReusedId(KeyReusedException e) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, e.getMessage());
     }
 }

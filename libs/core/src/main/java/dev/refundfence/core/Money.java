@@ -80,7 +80,8 @@ public record Money(long minor, String currency) {
                 : BigDecimal.ZERO;
         if (major.signum() == 0 || major.scale() > decimals) {
             throw new IllegalArgumentException("The amount must be more than zero and look like "
-                    + BigDecimal.valueOf(1500).setScale(decimals) + ", without a sign or a thousands separator.");
+                    + BigDecimal.valueOf(1500).setScale(decimals)
+                    + ", without a sign, a thousands separator or more decimal places.");
         }
         return new Money(major.movePointRight(decimals).longValueExact(), currency);
     }
