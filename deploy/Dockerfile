@@ -1,6 +1,6 @@
 # Builds from a clean clone:  docker build -f deploy/Dockerfile -t refund-fence .
 # With --build-arg JAR=ledger/target/ledger-exec.jar it builds the ledger's image instead. BuildKit is not required.
-FROM maven:3.9.16-eclipse-temurin-21@sha256:8f6ac126f7810bb5549c4cd122d2bf0e9cda5bdeb0838aa928f09e779fd8bef8 AS build
+FROM maven:3.10.2-eclipse-temurin-25@sha256:fdb6138e3d3600784c9e5f540d34d89c5c7c6074f80f611abd2c6025d9b81ef7 AS build
 WORKDIR /source
 COPY . .
 RUN mvn --batch-mode --no-transfer-progress -Dquick --projects src,ledger --also-make package

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-app</artifactId>
   <description>The application: wiring, dispatcher, health, command line.</description>
@@ -189,7 +189,6 @@
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>4.1.2</version>
             </path>
             <!-- Keeps the Javadoc of the packages below, for the OpenAPI documents. -->
             <path>

@@ -5,13 +5,12 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-workflows</artifactId>
   <description>The refund workflow, the interface of its activities, its payloads and the client that starts it.</description>
 
   <properties>
-    <maven.compiler.release>${client.release}</maven.compiler.release>
     <internal>false</internal>
   </properties>
 

@@ -5,14 +5,13 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>refund-fence-spring-boot-starter-test</artifactId>
   <description>Tests an order service that uses the starter against a fake Refund Fence. Add it with the scope test.</description>
 
   <properties>
-    <maven.compiler.release>${client.release}</maven.compiler.release>
     <internal>false</internal>
   </properties>
 

@@ -5,14 +5,13 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>refund-fence-spring-boot-starter</artifactId>
   <description>Requests refunds inside an order service's own transaction, through an outbox. For Spring Boot 3.5 and 4.</description>
 
   <properties>
-    <maven.compiler.release>${client.release}</maven.compiler.release>
     <internal>false</internal>
   </properties>
 

@@ -5,14 +5,13 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.3.0</version>
+    <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>refund-fence-client-testkit</artifactId>
   <description>An in-memory RefundClient for an order service's own tests.</description>
 
   <properties>
-    <maven.compiler.release>${client.release}</maven.compiler.release>
     <internal>false</internal>
   </properties>
 

@@ -15,7 +15,7 @@
 
   <properties>
     <java.version>17</java.version>
-    <refundfence.version>0.3.0</refundfence.version>
+    <refundfence.version>0.4.0-SNAPSHOT</refundfence.version>
   </properties>
 
   <dependencies>

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
@@ -108,17 +109,25 @@ public final class SingleSignOn {
                 .connectTimeout(Issuer.HTTP_TIMEOUT)
                 .build());
         requests.setReadTimeout(Issuer.HTTP_TIMEOUT);
+        var errors = new OAuth2ErrorResponseErrorHandler();
         tokenEndpoint = RestClient.builder()
                 .requestFactory(requests)
                 .configureMessageConverters(converters -> converters
                         .addCustomConverter(new FormHttpMessageConverter())
                         .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
-                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                .defaultStatusHandler(
+                        HttpStatusCode::isError,
+                        (request, response) -> errors.handleError(request.getURI(), request.getMethod(), response))
                 .build();
+        oidcUserService.setOauth2UserService(userInfoService(requests));
+        oidcUserService.setRetrieveUserInfo(request -> needsUserInfo(request, settings));
+    }
+
+    @SuppressWarnings("removal") // Spring Security's user service does not accept a RestClient yet.
+    private static DefaultOAuth2UserService userInfoService(JdkClientHttpRequestFactory requests) {
         var userInfo = new DefaultOAuth2UserService();
         userInfo.setRestOperations(new RestTemplate(requests));
-        oidcUserService.setOauth2UserService(userInfo);
-        oidcUserService.setRetrieveUserInfo(request -> needsUserInfo(request, settings));
+        return userInfo;
     }
 
     private static boolean needsUserInfo(OidcUserRequest request, SsoProperties settings) {

@@ -81,7 +81,7 @@ class LauncherTest {
         project(home, "case $* in *verify) env ;; esac");
         script(home.resolve("bin/java"), "env");
         script(home.resolve("bin/javac"), "");
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25\"\n");
         Map<String, String> shell = Map.of(
                 "JAVA_HOME", "" + home,
                 "TEMPORAL_ADDRESS", "real-temporal",
@@ -151,7 +151,7 @@ class LauncherTest {
                     home.resolve("bin/" + tool),
                     "echo \"$* [$REFUNDS_DB_MIGRATION_PASSWORD] [$REFUNDS_DB_MIGRATION_PASSWORD_FILE]\"");
         }
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25\"\n");
 
         assertThat(in(
                         home,
@@ -186,6 +186,19 @@ class LauncherTest {
                         .contains("could not download Maven")
                         .endsWith("the installed one ran\nexit 0"));
         assertThat(home.resolve("tries")).hasContent("tried");
+    }
+
+    @Test
+    void rejects_an_old_installed_maven_and_tries_the_download_again(@TempDir Path home) throws Exception {
+        project(home, "echo 'Apache Maven 3.9.16 (2bdd9fdd)'");
+        script(home.resolve("mvnw"), "exit 1");
+
+        assertThat(in(home, "mvn"))
+                .contains("is Maven 3.9.16, which is too old", "install Maven 3.10 or newer")
+                .endsWith("exit 3");
+
+        script(home.resolve("mvnw"), "echo the wrapper ran");
+        assertThat(in(home, "mvn")).endsWith("the wrapper ran\nexit 0");
     }
 
     @Test

@@ -82,9 +82,9 @@ final class Sources {
     }
 
     private static CompilationUnit parse(Path file) {
-        var java21 = new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_21);
+        var java25 = new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_25);
         return PARSED.computeIfAbsent(file, any -> {
-            var parsed = new JavaParser(java21).parse(read(file));
+            var parsed = new JavaParser(java25).parse(read(file));
             if (!parsed.isSuccessful()) {
                 throw new IllegalStateException(file + ": " + parsed.getProblems());
             }

@@ -18,7 +18,7 @@ import org.greenbytes.http.sfv.IntegerItem;
 import org.greenbytes.http.sfv.Item;
 import org.greenbytes.http.sfv.ListElement;
 import org.greenbytes.http.sfv.Parameters;
-import org.greenbytes.http.sfv.Parametrizable;
+import org.greenbytes.http.sfv.Parameterizable;
 import org.greenbytes.http.sfv.ParseException;
 import org.greenbytes.http.sfv.Parser;
 import org.greenbytes.http.sfv.StringItem;
@@ -133,7 +133,7 @@ public final class SignatureVerifier {
             if (!(onlyMember("Signature", signature) instanceof ByteSequenceItem bytes) || !hasNoParameters(bytes)) {
                 throw new BrokenRuleException("Signature must be " + SignatureProfile.LABEL + "=:<base64>:");
             }
-            Parameters parameters = covered.getParams();
+            Parameters parameters = covered.params();
             require(
                     parameters.keySet().equals(SignatureProfile.PARAMETERS),
                     "Signature-Input must have the parameters created, nonce, keyid and alg; others, such as expires, are not allowed");
@@ -147,7 +147,7 @@ public final class SignatureVerifier {
                 throw new BrokenRuleException("created must be a Unix timestamp in whole seconds");
             }
             return new ParsedSignature(
-                    Instant.ofEpochSecond(created.getAsLong()),
+                    Instant.ofEpochSecond(created.longValue()),
                     stringParameter(parameters, SignatureProfile.NONCE),
                     stringParameter(parameters, SignatureProfile.KEY_ID),
                     covered.serialize(),
@@ -184,8 +184,8 @@ public final class SignatureVerifier {
                             .equals(List.copyOf(request.components().keySet()));
         }
 
-        private static boolean hasNoParameters(Parametrizable<?> item) {
-            return item.getParams().isEmpty();
+        private static boolean hasNoParameters(Parameterizable<?> item) {
+            return item.params().isEmpty();
         }
     }
 

@@ -46,19 +46,19 @@ public final class Signer {
         }
         headers.put(
                 "Signature-Input",
-                Dictionary.valueOf(Map.of(SignatureProfile.LABEL, covered)).serialize());
+                Dictionary.of(Map.of(SignatureProfile.LABEL, covered)).serialize());
         headers.put(
                 "Signature",
-                Dictionary.valueOf(Map.of(SignatureProfile.LABEL, ByteSequenceItem.valueOf(signature)))
+                Dictionary.of(Map.of(SignatureProfile.LABEL, ByteSequenceItem.valueOf(signature)))
                         .serialize());
         return headers;
     }
 
     private static InnerList componentNames(Signable request) {
         List<Item<?>> names = request.components().keySet().stream()
-                .<Item<?>>map(StringItem::valueOf)
+                .<Item<?>>map(StringItem::of)
                 .toList();
-        return InnerList.valueOf(names);
+        return InnerList.of(names);
     }
 
     private Parameters parameters(Instant created, String nonce) {
@@ -67,6 +67,6 @@ public final class Signer {
         parameters.put(SignatureProfile.NONCE, nonce);
         parameters.put(SignatureProfile.KEY_ID, keyId);
         parameters.put(SignatureProfile.ALG, SignatureProfile.ALGORITHM);
-        return Parameters.valueOf(parameters);
+        return Parameters.of(parameters);
     }
 }

@@ -65,6 +65,7 @@ class SignOnAtTheDeskTest {
         issuer = new FakeIssuer();
         desk = new DeskFixture(
                 "--server.forward-headers-strategy=framework",
+                "--server.request.header.forwarded.use-prefix=true",
                 "--refunds.sso.issuer=" + issuer.address,
                 "--refunds.sso.client-id=desk",
                 "--refunds.sso.client-secret=" + DeskFixture.SECRET,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record StripeRequest(String version, @Nullable String seller, String form) {
 
     /** The version of Stripe's API whose responses we read. A test checks that Stripe's own library has the same. */
-    static final String API_VERSION = "2026-07-29.dahlia";
+    static final String API_VERSION = "2026-10-28.endive";
 
     /** The metadata field that holds the refund's idempotency key, by which we recognise our own refunds at Stripe. */
     static final String PROVIDER_KEY_FIELD = "provider_key";
