@@ -52,7 +52,6 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
         Stream.concat(Stream.of(controller.getReturnType()), Stream.of(controller.getMethodParameters()))
                 .forEach(parameter -> collectRecordTypes(ResolvableType.forMethodParameter(parameter)));
         Stream.ofNullable(operation.getParameters()).flatMap(List::stream).forEach(parameter -> {
-            removeNullType(parameter.getSchema());
             if (parameter.getIn().equals("query")) {
                 parameter.setName(StrictJson.snakeCase(parameter.getName()));
                 lowerCaseConstants(parameter.getSchema());
@@ -120,15 +119,6 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
                                 .description(
                                         "RFC 9421, with Signature-Input and Content-Digest; see docs/reference/signed-requests.md"))
                 .addSecurityItem(new SecurityRequirement().addList("signature"));
-    }
-
-    /** springdoc gives a {@code @Nullable} parameter the type null, but a request can only leave a parameter out. */
-    private static void removeNullType(Schema<?> schema) {
-        if (schema.getTypes() != null) {
-            schema.setTypes(schema.getTypes().stream()
-                    .filter(type -> !type.equals("null"))
-                    .collect(Collectors.toSet()));
-        }
     }
 
     /** Swagger lists an enum's constants by their Java names. */
