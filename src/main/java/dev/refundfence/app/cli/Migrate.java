@@ -5,6 +5,7 @@ import dev.refundfence.app.settings.SettingsCheck;
 import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.migration.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,7 +25,7 @@ import picocli.CommandLine.Mixin;
         name = "migrate",
         mixinStandardHelpOptions = true,
         description = "Creates or updates the database tables. Also grants privileges to the application's"
-                + " database user. Safe to repeat.",
+                + " database user. Safe to interrupt and repeat.",
         footer =
                 "Requires REFUNDS_DB_URL, REFUNDS_DB_USER, REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD.")
 final class Migrate implements Callable<Integer> {
@@ -33,7 +35,8 @@ final class Migrate implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Db db = SettingsCheck.bindDatabase(settings.load());
+        Binder loaded = settings.load();
+        Db db = SettingsCheck.bindDatabase(loaded);
         List<String> missing = new ArrayList<>();
         String url = required(db.url(), "refunds.db.url (REFUNDS_DB_URL)", missing);
         String user = required(db.user(), "refunds.db.user (REFUNDS_DB_USER)", missing);
@@ -42,7 +45,10 @@ final class Migrate implements Callable<Integer> {
             throw StartupException.wrongConfiguration(missing);
         }
         DatabaseStartup.migrate(
-                new DatabaseLogin(url, owner, migrationPassword(db)),
+                new Schema(
+                        new DatabaseLogin(url, owner, migrationPassword(db)),
+                        SettingsCheck.bindDuplicateThreshold(loaded),
+                        System.out::println),
                 new DatabaseLogin(url, user, db.password()),
                 db.userHosts());
         System.out.println("the tables are up to date");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.springframework.boot.context.properties.bind.Binder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,8 +35,10 @@ final class Verify extends PrintingCommand {
 
     @Override
     public Integer call() {
+        Binder loaded = settings.load();
         Findings findings = DatabaseStartup.runConsistencyCheck(
-                findDatabaseLogin(SettingsCheck.bindDatabase(settings.load())),
+                findDatabaseLogin(SettingsCheck.bindDatabase(loaded)),
+                SettingsCheck.bindDuplicateThreshold(loaded),
                 audit -> new Findings(audit.findInconsistencies(), audit.countOpenCases()));
         return printFindings(findings, out());
     }

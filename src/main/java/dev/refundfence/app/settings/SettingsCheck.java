@@ -1,5 +1,6 @@
 package dev.refundfence.app.settings;
 
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.http.settings.KnownSettings;
 import dev.refundfence.http.settings.ServiceLinks;
 import dev.refundfence.http.settings.StrictBinder;
@@ -102,6 +103,12 @@ public final class SettingsCheck {
             throw StartupException.wrongConfiguration(binder.errors());
         }
         return db;
+    }
+
+    /** Binds the one setting outside {@code refunds.db} that decides what the database holds: a payment's cases depend on it. */
+    public static int bindDuplicateThreshold(Binder settings) {
+        return settings.bind(PREFIX + ".duplicate-threshold-percent", Integer.class)
+                .orElse(Transactions.DEFAULT_DUPLICATE_THRESHOLD_PERCENT);
     }
 
     /** Binds and validates one provider's settings. Throws an {@link IllegalArgumentException} that lists all errors. */

@@ -8,8 +8,10 @@ import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
-import dev.refundfence.engine.db.Schema;
+import dev.refundfence.engine.db.SchemaHistory;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.migration.Privileges;
+import dev.refundfence.engine.migration.Schema;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.sql.DatabaseWait;
 import java.net.SocketTimeoutException;
@@ -46,7 +48,11 @@ public final class DatabaseStartup {
     private static HikariDataSource openPoolAndCheckOrMigrate(DatabaseLogin login) {
         HikariDataSource pool = Databases.pool(login, "refunds", POOL_SIZE);
         try {
-            Schema.rejectUnsupported(pool);
+            SchemaHistory history = SchemaHistory.read(login);
+            // A conversion needs a backup and a new Temporal namespace, so it never happens in passing.
+            if (history.status() instanceof SchemaHistory.Status.BeforeBaseline) {
+                throw new IllegalStateException(history.problem());
+            }
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
             if (!checks.isUserDeniedDeletingResponses()) {
                 LOG.warn("the application's database user can delete rows from the append-only tables;"
@@ -81,7 +87,10 @@ public final class DatabaseStartup {
     public static void migrate(
             String url, String migrationUser, String migrationPassword, String user, String password) {
         migrate(
-                new DatabaseLogin(url, migrationUser, migrationPassword),
+                new Schema(
+                        new DatabaseLogin(url, migrationUser, migrationPassword),
+                        Transactions.DEFAULT_DUPLICATE_THRESHOLD_PERCENT,
+                        LOG::info),
                 new DatabaseLogin(url, user, password),
                 List.of());
     }
@@ -90,13 +99,13 @@ public final class DatabaseStartup {
      * Like the method above. {@code hosts} are the hosts of the application user's accounts. If the list is empty, the host is detected by
      * logging in.
      */
-    public static void migrate(DatabaseLogin owner, DatabaseLogin application, List<String> hosts) {
+    public static void migrate(Schema schema, DatabaseLogin application, List<String> hosts) {
+        DatabaseLogin owner = schema.migrating();
         String url = owner.url();
         requireUrl(url);
         try {
-            // Only connecting is retried. An interrupted migration needs an operator (docs/how-to/deploy.md).
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
-            Schema.migrate(owner, application.user(), hosts.isEmpty() ? hostsToGrantTo(application) : hosts);
+            schema.migrate(application.user(), hosts.isEmpty() ? hostsToGrantTo(application) : hosts);
         } catch (RuntimeException e) {
             throw DatabaseAdvice.MIGRATION.toStartRejection(url, e);
         }
@@ -107,11 +116,15 @@ public final class DatabaseStartup {
      *
      * @throws StartupException if the database cannot be read
      */
-    public static <T> T runConsistencyCheck(DatabaseLogin login, Function<ConsistencyCheck, T> reading) {
+    public static <T> T runConsistencyCheck(
+            DatabaseLogin login, int duplicateThresholdPercent, Function<ConsistencyCheck, T> reading) {
         requireUrl(login.url());
         try (HikariDataSource pool = Databases.forReports(login)) {
-            Schema.rejectUnsupported(pool);
-            return reading.apply(new ConsistencyCheck(new Transactions(pool)));
+            String problem = SchemaHistory.read(login).problem();
+            if (problem != null) {
+                throw new IllegalStateException(problem);
+            }
+            return reading.apply(new ConsistencyCheck(new Transactions(pool, _ -> {}, duplicateThresholdPercent)));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.APPLICATION.toStartRejection(login.url(), e);
         }
@@ -119,7 +132,7 @@ public final class DatabaseStartup {
 
     private static List<String> hostsToGrantTo(DatabaseLogin application) {
         try {
-            return List.of(Schema.accountHostOf(application));
+            return List.of(Privileges.accountHostOf(application));
         } catch (SQLException noLogin) {
             // Assume any host, so that a migration needs no application password. If that is wrong, GRANT fails.
             LOG.debug("granting to {}@% after error {}", application.user(), noLogin.getErrorCode());
@@ -173,14 +186,17 @@ public final class DatabaseStartup {
                     .filter(Objects::nonNull)
                     .findFirst()
                     .orElse("");
+            if (this == MIGRATION && causes.stream().anyMatch(SQLException.class::isInstance)) {
+                fix = (fix + "\nWhen the cause is fixed, run migrate again. It continues where it stopped.").strip();
+            }
             String where = RefundsProperties.Db.redactedUrl(url);
             String cause = String.valueOf(causes.getFirst().getMessage()).replace(url, where);
             return StartupException.serviceUnusable(
-                    "The database at " + where + " cannot be used: " + cause + "\n" + fix, failure);
+                    "The database at " + where + " cannot be used: " + (cause + "\n" + fix).strip(), failure);
         }
 
         private @Nullable String adviceFor(Throwable cause) {
-            // The driver and Flyway give the next three failures no error number, so match their messages.
+            // The driver and Flyway give the next failures no error number, so match their messages.
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof SSLException
                     || message.contains("Public Key Retrieval")
@@ -189,10 +205,6 @@ public final class DatabaseStartup {
             }
             if (message.contains("non-empty schema")) {
                 return "This schema contains other tables. Set REFUNDS_DB_URL to a dedicated schema.";
-            }
-            if (message.startsWith("Validate failed")) {
-                return "Use the version that created these tables, or a newer one. If a migration was interrupted,"
-                        + " see docs/how-to/deploy.md. If the schema has no data yet, recreate it.";
             }
             return switch (cause) {
                 case UnknownHostException unknown -> "Correct the host name in REFUNDS_DB_URL.";

@@ -163,10 +163,19 @@ public class NamespaceGuard {
     }
 
     private static String text(Payload database) {
-        return database.getData().isEmpty() ? "unknown" : database.getData().toStringUtf8();
+        return database.getData().toStringUtf8();
     }
 
     private StartupException namespaceTaken(Payload owner) {
+        if (owner.getData().isEmpty()) {
+            // Deleting the record would not help. An old run's result can contradict a converted refund, which looks
+            // like data loss.
+            return StartupException.serviceUnusable(
+                    "Temporal's namespace '" + namespace
+                            + "' was used by version 0.1 or 0.2, whose workflows this version cannot run."
+                            + " Create a new namespace, and set it in TEMPORAL_NAMESPACE (docs/how-to/upgrade.md).",
+                    null);
+        }
         return StartupException.serviceUnusable(
                 """
                 Temporal's namespace '%1$s' belongs to another database.

@@ -44,7 +44,8 @@ class ArchitectureTest {
             "settlement",
             "recovery",
             "report",
-            "login");
+            "login",
+            "migration");
 
     /** Public only so that the engine's other features can use them. */
     private static final List<String> ENGINE_INTERNALS = List.of(

@@ -44,6 +44,8 @@ class DocumentationTest {
         List<String> dead = new ArrayList<>();
         for (Path file : filesIn(HOME)
                 .filter(file -> file.toString().matches(".*\\.(java|sql|yml|xml)"))
+                // These released files cannot change, and name the pages of their own release.
+                .filter(file -> !file.getParent().endsWith("db/upgrade"))
                 .toList()) {
             Matcher page = PAGE_IN_COMMENT.matcher(Files.readString(file));
             while (page.find()) {

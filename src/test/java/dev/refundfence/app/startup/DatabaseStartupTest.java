@@ -78,7 +78,7 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    void outdated_database_is_rejected_without_being_modified() {
+    void only_migrate_touches_a_database_of_version_0_2() {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         var owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         JdbcClient sql = JdbcClient.create(new DriverManagerDataSource(owner.url(), owner.user(), owner.password()));
@@ -95,15 +95,14 @@ class DatabaseStartupTest {
         // With the owner's login, serve migrates the schema itself.
         var settings = Map.of("db.url", owner.url(), "db.user", owner.user(), "db.password", owner.password());
         Db db = new Binder(new MapConfigurationPropertySource(settings)).bindOrCreate("db", Db.class);
-        List<ThrowingCallable> migrateServeAndVerify = List.of(
-                () -> access.migrate(DatabaseStartup::migrate),
+        List<ThrowingCallable> serveAndVerify = List.of(
                 () -> DatabaseStartup.openPoolAndCheckOrMigrate(db),
-                () -> DatabaseStartup.runConsistencyCheck(owner, ConsistencyCheck::countOpenCases));
+                () -> DatabaseStartup.runConsistencyCheck(owner, 50, ConsistencyCheck::countOpenCases));
 
-        assertThat(migrateServeAndVerify)
+        assertThat(serveAndVerify)
                 .allSatisfy(command -> assertThatThrownBy(command)
                         .isInstanceOf(StartupException.class)
-                        .hasMessageContaining("docs/how-to/change-over.md"));
+                        .hasMessageContaining("docs/how-to/upgrade.md"));
 
         assertThat(sql.sql("SHOW TABLES").query(String.class).list()).containsExactly("flyway_schema_history");
         assertThat(sql.sql("SHOW PROCEDURE STATUS WHERE db = DATABASE()")

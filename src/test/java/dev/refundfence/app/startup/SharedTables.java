@@ -1,7 +1,7 @@
 package dev.refundfence.app.startup;
 
 import dev.refundfence.engine.db.DatabaseLogin;
-import dev.refundfence.engine.db.Schema;
+import dev.refundfence.engine.migration.Schema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.util.List;

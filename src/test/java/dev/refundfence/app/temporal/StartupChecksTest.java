@@ -143,6 +143,23 @@ class StartupChecksTest {
     }
 
     @Test
+    void namespace_of_version_0_2_is_not_offered_for_reuse() {
+        record().terminate("replaced by the record of 0.2");
+        client.newUntypedWorkflowStub(
+                        "DatabaseRecordDoNotDelete",
+                        WorkflowOptions.newBuilder()
+                                .setWorkflowId(NamespaceGuard.WORKFLOW_ID)
+                                .setTaskQueue(NamespaceGuard.WORKFLOW_ID)
+                                .setMemo(Map.of("owner", "schema refunds"))
+                                .build())
+                .start();
+
+        assertThatThrownBy(guard(store)::bindNamespace)
+                .hasMessageContaining("Create a new namespace")
+                .hasMessageNotContaining("workflow delete");
+    }
+
+    @Test
     void switching_to_empty_database_starts_recovery_mode() throws InterruptedException {
         completeRefund("paid", "succeeded");
         NamespaceGuard oldInstance = guard(store);

@@ -7,7 +7,6 @@ import dev.refundfence.sql.TransactionRunner;
 import java.util.ArrayList;
 import java.util.List;
 import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.output.ValidateResult;
 import org.jooq.DSLContext;
 import org.jooq.Query;
 import org.jooq.Record;
@@ -99,11 +98,7 @@ public final class DatabaseChecks {
 
     private @Nullable String schemaError() {
         try {
-            ValidateResult found = Schema.validator(login).validateWithResult();
-            return found.validationSuccessful
-                    ? null
-                    : "the database schema does not match this version of Refund Fence: " + found.getAllErrorMessages()
-                            + " Run this version's migrate command.";
+            return SchemaHistory.read(login).problem();
         } catch (FlywayException e) {
             return "cannot read the schema version: " + e.getMessage()
                     + ". Grant SELECT on flyway_schema_history, or run the migration.";

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.migration.Schema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.util.List;
@@ -106,7 +107,8 @@ class DatabaseChecksTest {
             startAndMigration.forEach(step -> assertThatCode(step).doesNotThrowAnyException());
 
             newer.asOwner(applied.formatted(99, "77", 1));
-            startAndMigration.forEach(step -> assertThatThrownBy(step).hasMessageContaining("locally: 77"));
+            startAndMigration.forEach(step -> assertThatThrownBy(step)
+                    .hasMessageContaining("a newer version of Refund Fence has migrated it to schema 77"));
         }
     }
 

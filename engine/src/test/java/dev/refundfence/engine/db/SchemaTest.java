@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.migration.Schema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.StatementRejectedException;
@@ -86,14 +87,6 @@ class SchemaTest {
         assertThatCode(() -> Schema.migrate(migrating, null, List.of("%"))).doesNotThrowAnyException();
         assertThatCode(() -> Schema.migrate(migrating, migrating.user(), List.of("%")))
                 .doesNotThrowAnyException();
-    }
-
-    @Test
-    void jdbc_url_selects_database_schema() {
-        assertThat(Schema.schemaNameIn("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
-        assertThat(Schema.schemaNameIn("jdbc:mysql://h/refunds")).isEqualTo("refunds");
-        assertThatThrownBy(() -> Schema.schemaNameIn("jdbc:mysql://h:3306/?a=b"))
-                .hasMessageContaining("must include a schema name");
     }
 
     @ParameterizedTest
