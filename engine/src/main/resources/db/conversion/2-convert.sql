@@ -154,7 +154,15 @@ WHERE waits_for = 'held_turn';
 -- not release a refund that the old rule has given to an operator.
 UPDATE refund_attempts a JOIN refund_jobs j ON j.id = a.job_id AND j.attempt = a.attempt
 SET a.stop_reason = NULL
-WHERE j.review_reason = 'possible_duplicate' AND a.stop_reason = 'possible_duplicate';
+WHERE j.review_reason = 'possible_duplicate';
+
+-- Nor may a review end by itself after an operator has proposed to close the refund, for example because of a voucher. Only a
+-- waiting proposal prevents that now, and these are outdated.
+UPDATE refund_jobs j SET review_reason = 'decision_unapproved', waits_for = 'review_decision_unapproved'
+WHERE review_reason IN ('exceeds_refundable', 'payment_disputed', 'not_captured', 'check_payment', 'fix_and_resend',
+        'insufficient_balance', 'seller_balance_low', 'seller_disconnected')
+    AND EXISTS (SELECT 1 FROM review_resolutions r WHERE r.job_id = j.id AND r.attempt = j.attempt AND r.status = 'outdated'
+        AND r.resolution IN ('already_paid', 'paid_another_way', 'confirm_succeeded', 'confirm_nothing_moved'));
 
 -- The workflows stay behind in the old Temporal namespace. The dispatcher starts a new one for each refund that is due or woken.
 UPDATE refund_jobs SET lane = 'no_call', permits = 0, wake_at = UTC_TIMESTAMP(6)
@@ -201,6 +209,16 @@ WHERE request IS NOT NULL;
 
 UPDATE batch_verdicts v JOIN batch_lines l ON l.batch_id = v.batch_id AND l.line = v.line
 SET v.refund_key = IF(l.error_code IS NULL, l.operation_key, NULL), v.waiting_at = NULLIF(v.waiting_at, '');
+
+-- Checking a batch again used to copy a failed line under its successor key, such as ticket-7:again. A copy now keeps the file's key,
+-- by which it takes the original line out of the inbox. Only refund_key has the successor.
+UPDATE batch_lines copy
+JOIN batches b ON b.id = copy.batch_id AND b.source_id IS NOT NULL
+JOIN batch_lines original ON original.operation_key = TRIM(TRAILING ':again' FROM copy.operation_key)
+    AND original.batch_id < copy.batch_id AND original.file_line = copy.file_line
+JOIN batches upload ON upload.id = original.batch_id AND upload.caller = b.caller AND upload.source_id IS NULL
+SET copy.operation_key = original.operation_key, copy.request = JSON_SET(copy.request, '$.key.value', original.operation_key)
+WHERE copy.operation_key LIKE '%:again';
 
 UPDATE batch_verdicts SET warnings = IF(code IN ('repeats_line', 'follows_repeat'), 'repeats_line', 'may_be_paid')
 WHERE verdict = 'needs_confirmation';

@@ -60,6 +60,8 @@ class ConversionTest {
             webhook-gap                | manual_review review_data_loss null
             turn                       | ready provider null
             small-duplicate            | manual_review review_possible_duplicate null
+            small-late-duplicate       | manual_review review_possible_duplicate null
+            voucher-proposed           | manual_review review_decision_unapproved null
             already-paid               | paid_another_way null already_paid
             """)
     void refund_that_was_stopped_stays_stopped(String key, String expected) {
@@ -140,6 +142,14 @@ class ConversionTest {
         var warned = List.of(new WarnedLines(Set.of(LineWarning.REPEATS_LINE), 1, 400));
         assertThat(new BatchReports(transactions, null).preview(3).totals())
                 .containsExactly(new Total("stripe", 2, new Money(900, "EUR"), null, 1.5, 1, warned, false));
+    }
+
+    @Test
+    void line_that_was_checked_again_has_the_key_of_its_file_and_keeps_its_refund() {
+        assertThat(database.rows("""
+                        SELECT operation_key, JSON_VALUE(request, '$.key.value'), refund_key
+                        FROM batch_lines JOIN batch_verdicts USING (batch_id, line) WHERE batch_id = 6"""))
+                .containsExactly("ticket ticket ticket:again");
     }
 
     @Test

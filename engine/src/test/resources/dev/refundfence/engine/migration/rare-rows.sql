@@ -8,7 +8,7 @@ INSERT INTO given VALUES
     (11, 'small-duplicate', NULL), (12, 'both-owed', NULL), (13, 'unanswered-duplicate', NULL), (14, 'failed-then-dashboard', NULL),
     (15, 'already-paid', NULL), (16, 'already-paid-reversed', NULL), (17, 'paid-twice-open', NULL), (18, 'paid-twice-accepted', NULL),
     (19, 'approved', NULL), (20, 'approval-outdated', NULL), (21, 'cancelled-by-batch', 1), (22, 'cancelled-by-caller', 1),
-    (23, 'mismatch-accepted', NULL);
+    (23, 'mismatch-accepted', NULL), (24, 'voucher-proposed', NULL), (25, 'small-late-duplicate', NULL);
 
 INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id, currency, captured_minor, plain, created_at)
 SELECT 'shop', name, IF(name = 'webhook-gap', 'adyen', 'stripe'), 'acct', CONCAT('pi_', id), 'EUR', 10000, id < 11, '2026-01-01' FROM given;
@@ -30,6 +30,15 @@ INSERT INTO batch_verdicts (batch_id, line, verdict, code, payment_id, provider,
     (3, 1, 'ready', NULL, 'b', 'stripe', 'EUR', 500, 'stripe'),
     (3, 2, 'looks_repeated', 'repeats_line', 'b', 'stripe', 'EUR', 400, 'stripe');
 
+-- Batch 6 has checked the failed line of batch 5 again.
+INSERT INTO batches (id, caller, name, header, format, state, totals, needs_approval, source_id, started_at, epoch, created_at, changed_by,
+    changed_at) VALUES
+    (5, 'shop', 'file', '[]', ',', 'finished', '[]', FALSE, NULL, '2026-02-01', 1, '2026-02-01', 'ann', '2026-02-01'),
+    (6, 'shop', 'file', '[]', ',', 'finished', '[]', FALSE, 5, '2026-02-02', 1, '2026-02-02', 'ann', '2026-02-02');
+INSERT INTO batch_lines (batch_id, line, file_line, cells, operation_key, fingerprint, request) VALUES
+    (5, 1, 2, '[]', 'ticket', '', '{"key":{"value":"ticket"}}'), (6, 1, 2, '[]', 'ticket:again', '', '{"key":{"value":"ticket:again"}}');
+INSERT INTO batch_verdicts (batch_id, line, verdict) VALUES (5, 1, 'ready'), (6, 1, 'ready');
+
 -- A loss of data in January, whose webhook gap is accepted only for Stripe.
 INSERT INTO database_identity (id, server, epoch, lost_until, doubt_until, cancels_lost_until)
 VALUES (1, 'old-server', 1, '2026-01-10', '2026-01-12', '2026-01-09');
@@ -43,7 +52,12 @@ UPDATE refund_jobs SET provider_refund_id = 're_4' WHERE id = 4;
 UPDATE refund_jobs SET attempt = 1, state = 'running', claim_id = '00000000-0000-0000-0000-000000000005', lease_until = '2026-02-02' WHERE id = 5;
 UPDATE refund_jobs SET waits_for = IF(id = 9, 'held_webhook_gap', 'held_turn'), next_run_at = NULL WHERE id IN (9, 10);
 UPDATE refund_jobs SET attempt = 1, state = 'manual_review', review_reason = 'refunded_outside', waits_for = 'review_refunded_outside',
-    next_run_at = NULL WHERE id = 11;
+    next_run_at = NULL WHERE id IN (11, 25);
+UPDATE refund_jobs SET attempt = 1, state = 'manual_review', review_reason = 'exceeds_refundable', waits_for = 'review_exceeds_refundable',
+    next_run_at = NULL WHERE id = 24;
+INSERT INTO review_resolutions (caller, payment_id, job_id, attempt, request_hash, version, status, resolution, effect, evidence, reason,
+    proposed_by, proposed_at)
+VALUES ('shop', 'voucher-proposed', 24, 1, '', '', 'waiting', 'confirm_nothing_moved', 'release', 'voucher', 'voucher', 'ann', '2026-02-02');
 UPDATE refund_jobs SET state = 'failed', failure_code = IF(id = 14, 'declined', 'paid_another_way'), ended_unpaid = TRUE,
     closed_at = '2026-02-02', waits_for = NULL, next_run_at = NULL WHERE id IN (14, 15, 16);
 UPDATE refund_jobs SET state = 'succeeded', provider_refund_id = CONCAT('re_', id), moved_minor = 3000, first_sent_at = '2026-02-01',
@@ -63,7 +77,9 @@ INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, worker, claimed_at
     (4, 1, '4', 'send', 'w', '2026-02-01', '2026-02-01', 'pending', NULL, '2026-02-01', 'rescheduled'),
     (5, 1, '00000000-0000-0000-0000-000000000005', 'send', 'w', '2026-02-01', NULL, NULL, NULL, NULL, NULL),
     (7, 1, '7', 'send', 'w', '2026-02-01', '2026-02-01', 'unknown', NULL, '2026-02-01', 'rescheduled'),
-    (11, 1, '11', 'send', 'w', '2026-02-01', NULL, 'not_sent', 'refunded_outside', '2026-02-01', 'review');
+    (11, 1, '11', 'send', 'w', '2026-02-01', NULL, 'not_sent', 'refunded_outside', '2026-02-01', 'review'),
+    (24, 1, '24', 'send', 'w', '2026-02-01', NULL, 'not_sent', 'exceeds_refundable', '2026-02-01', 'review'),
+    (25, 1, '25', 'send', 'w', '2026-02-01', NULL, 'not_sent', 'other_money_unconfirmed', '2026-02-01', 'review');
 INSERT INTO refund_transitions (job_id, attempt, from_state, to_state, cause, actor, at) VALUES
     (15, 0, 'manual_review', 'failed', 'already_paid', 'ann', '2026-02-02'),
     (16, 0, 'manual_review', 'failed', 'already_paid', 'ann', '2026-02-02'),
@@ -73,9 +89,9 @@ INSERT INTO refund_transitions (job_id, attempt, from_state, to_state, cause, ac
 -- Dashboard refunds, with the ID of the refund on the same payment.
 INSERT INTO outflows (id, provider, provider_account, kind, reference, caller, payment_id, amount_minor, currency, source, state, proven,
     counted_at, confirmed_at)
-SELECT id, 'stripe', 'acct', 'refund', CONCAT('dashboard_', id), 'shop', name, IF(id = 11, 500, 3000), 'EUR', 'total',
-    IF(id = 16, 'reversed', 'confirmed'), IF(id = 16, 'failed', 'succeeded'), '2026-02-01', '2026-02-01'
-FROM given WHERE id BETWEEN 11 AND 18;
+SELECT id, 'stripe', 'acct', 'refund', CONCAT('dashboard_', id), 'shop', name, IF(id IN (11, 25), 500, 3000), 'EUR', 'total',
+    IF(id IN (16, 24), 'reversed', 'confirmed'), IF(id IN (16, 24), 'failed', 'succeeded'), '2026-02-01', '2026-02-01'
+FROM given WHERE id BETWEEN 11 AND 18 OR id IN (24, 25);
 INSERT INTO outflows (id, provider, provider_account, kind, reference, caller, payment_id, job_id, amount_minor, currency, source, state,
     proven, counted_at, confirmed_at, booked_at)
 SELECT 100 + id, 'stripe', 'acct', 'refund', CONCAT('re_', id), 'shop', name, id, IF(id = 23, 2900, 3000), 'EUR', 'send', 'confirmed',
