@@ -301,7 +301,10 @@
           </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
-            <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
+            <executions>
+              <execution><id>default-testCompile</id><phase>none</phase></execution>
+              <execution><id>lint-new-tests</id><phase>none</phase></execution>
+            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
@@ -366,6 +369,21 @@
       <build>
         <plugins>
           <plugin>
+            <!-- Sets the property exempt.tests. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>1.5.0</version>
+            <executions>
+              <execution>
+                <goals><goal>read-project-properties</goal></goals>
+                <phase>initialize</phase>
+                <configuration>
+                  <files><file>${maven.multiModuleProjectDirectory}/.mvn/exempt-tests.properties</file></files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <!-- Runs inside Maven's JVM, which warms up once; .mvn/jvm.config opens the compiler's classes to Error Prone. -->
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
@@ -374,8 +392,9 @@
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
-              <!-- Main code gets every check. Tests get only the checks that detect a test that cannot fail. -->
-              <compilerArgument>${errorprone} -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</compilerArgument>
+              <!-- Main code gets every check but UnnamedVariable, a matter of style that older code does not follow.
+                   All tests get the checks that detect a test that cannot fail. -->
+              <compilerArgument>${errorprone} -Xep:UnnamedVariable:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</compilerArgument>
               <testCompilerArgument>${errorprone} -XepDisableAllChecks ${errorprone.tests}</testCompilerArgument>
               <compilerArgs>
                 <!-- Left out of "all": processing (JUnit's annotations have no processor), classfile (reports
@@ -387,6 +406,19 @@
                 <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
             </configuration>
+            <executions>
+              <execution>
+                <!-- Compiles the tests that are not exempt once more, with Error Prone's default checks. The classes are not used. -->
+                <id>lint-new-tests</id>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <testExcludes>${exempt.tests}</testExcludes>
+                  <testCompilerArgument>${errorprone} -Xep:NullAway:OFF</testCompilerArgument>
+                  <outputDirectory>${project.build.directory}/linted-tests</outputDirectory>
+                  <useIncrementalCompilation>false</useIncrementalCompilation>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
