@@ -185,7 +185,7 @@ services:
 
   prometheus:
     profiles: [watch]
-    image: prom/prometheus:v3.5.0@sha256:63805ebb8d2b3920190daf1cb14a60871b16fd38bed42b857a3182bc621f4996
+    image: prom/prometheus:v3.16.0@sha256:e04987641b57704f408e31f6373ba4138ecf27cb4a165d24aabb6c38fddd0f06
     ports:
       - "127.0.0.1:${STACK_PROMETHEUS_PORT:-9090}:9090"
     volumes:
@@ -199,7 +199,7 @@ services:
 
   grafana:
     profiles: [watch]
-    image: grafana/grafana:12.1.0@sha256:6ac590e7cabc2fbe8d7b8fc1ce9c9f0582177b334e0df9c927ebd9670469440f
+    image: grafana/grafana:13.3.1@sha256:0615ec4fbd4072004b7d86b46ded63013a74b7d6eb1119273dd89e8fa25c13cf
     environment:
       # Viewing needs no login; changes need the password.
       GF_AUTH_ANONYMOUS_ENABLED: "true"

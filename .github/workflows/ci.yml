@@ -14,16 +14,19 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: actions/setup-python@v7
+        with:
+          python-version-file: examples/python/.python-version
       # The tests install Helm with it, and MySQL and Temporal where no Docker engine runs.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: .ci/run
@@ -31,14 +34,14 @@ jobs:
           # The runner has Chrome, and Ubuntu lacks the Debian package that .ci/prepare would install.
           CHROMIUM: /usr/bin/google-chrome
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports
 
-  # The README's commands on the other machines that people have, with the oldest JDK that we support.
+  # The README's commands on the other machines that people have.
   laptop:
     strategy:
       fail-fast: false
@@ -54,13 +57,13 @@ jobs:
     env:
       TEST_SERVERS: ${{ matrix.servers }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: "21"
+          java-version: "25"
           cache: maven
       - if: runner.os == 'macOS'
         run: brew install pcre2 openssl@3
@@ -77,7 +80,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: deploy/make-secrets && docker compose up --wait

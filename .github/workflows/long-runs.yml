@@ -19,16 +19,22 @@ jobs:
       matrix:
         part: [providers, desk, files, batches, crashes, ledger, shop, model, instances, cluster, recovery, soak, recordings]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: actions/setup-python@v7
+        with:
+          python-version-file: examples/python/.python-version
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
       # The tests install Helm with it, and MySQL and Temporal where no Docker engine runs.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - if: matrix.part == 'providers'
@@ -40,7 +46,7 @@ jobs:
           # The runner has Chrome, and Ubuntu lacks the Debian package that .ci/prepare would install.
           CHROMIUM: /usr/bin/google-chrome
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.part }}
           path: |
@@ -56,7 +62,7 @@ jobs:
       matrix:
         jar: [src/target/refunds-exec.jar, ledger/target/ledger-exec.jar]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: docker build -f deploy/Dockerfile --build-arg JAR=${{ matrix.jar }} -t refund-fence:scan .

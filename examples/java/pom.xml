@@ -8,7 +8,7 @@
   <description>Starts a refund's workflow with a typed stub, or as a child workflow (docs/how-to/start-a-workflow.md).</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <refundfence.version>0.4.0-SNAPSHOT</refundfence.version>
     <exec.cleanupDaemonThreads>false</exec.cleanupDaemonThreads>
@@ -21,8 +21,8 @@
 
   <build>
     <plugins>
-      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version></plugin>
-      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
     </plugins>
   </build>
 </project>

@@ -1,6 +1,6 @@
 // Requests a refund and waits for its outcome. Running it again with the same key does not refund twice.
 // usage: node refund.mjs KEY PAYMENT_ID CENTS      after: npm ci
-// It reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
+// It needs Node.js 26, and reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
 import { createHash, randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { createSigner, httpbis } from 'http-message-signatures';

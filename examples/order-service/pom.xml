@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>com.example</groupId>
@@ -14,7 +14,7 @@
   <description>An example shop that accepts product returns and refunds them. Copy this folder to start your own.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <refundfence.version>0.4.0-SNAPSHOT</refundfence.version>
   </properties>
 
@@ -22,7 +22,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${refundfence.version}</version></dependency>
     <!-- The shop's own WorkflowClient. With refund-fence.transport=http, the shop does not need it. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId><version>1.38.0</version></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <!-- Shows refunds that cannot be delivered, at /actuator/health. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>

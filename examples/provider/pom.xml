@@ -8,7 +8,7 @@
   <description>An example adapter for a fictional provider, built as a third-party plugin. Copy this folder to start your own.</description>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <refundfence.version>0.4.0-SNAPSHOT</refundfence.version>
   </properties>
@@ -22,9 +22,8 @@
 
   <build>
     <plugins>
-      <!-- The default plugins of Maven 3.8 support neither Java 21 nor this JUnit version. -->
-      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version></plugin>
-      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
     </plugins>
   </build>
 </project>

@@ -1,7 +1,7 @@
 """Requests a refund and waits for its outcome. Running it again with the same key does not refund twice.
 
 usage: python refund.py KEY PAYMENT_ID CENTS      after: pip install -r requirements.txt
-It reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
+It needs Python 3.15, and reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
 """
 import json
 import os

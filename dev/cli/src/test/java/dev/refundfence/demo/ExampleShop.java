@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The example order service in a process of its own. {@code -Dshop.java} names another JVM for it, such as that of Java 17. */
+/** The example order service in a process of its own. */
 final class ExampleShop implements AutoCloseable {
 
     /** Longer than the five minutes that the shop's outbox may wait after an outage. */
@@ -33,12 +33,11 @@ final class ExampleShop implements AutoCloseable {
     private final Path log;
     private Process process;
 
-    ExampleShop(ProjectCopy project, List<String> settings) throws IOException {
+    ExampleShop(ProjectCopy project, String jar, List<String> settings) throws IOException {
         this.project = project;
         log = project.folder().resolve(".cache/killed-shop.log");
-        recipe = project.shell(". .cache/stack/caller.env; exec '" + System.getProperty("shop.java", "java")
-                        + "' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar examples/order-service/target/shop.jar "
-                        + String.join(" ", settings))
+        recipe = project.shell(". .cache/stack/caller.env; exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "
+                        + jar + " " + String.join(" ", settings))
                 .redirectOutput(Redirect.appendTo(log.toFile()));
         process = recipe.start();
     }
@@ -66,6 +65,15 @@ final class ExampleShop implements AutoCloseable {
                         .isEqualTo(batch.get(i).items() > 0 ? 200 : 500);
             }
         }
+    }
+
+    void takeBack(Return taken) throws IOException, InterruptedException {
+        assertThat(send(put(taken)).statusCode()).isEqualTo(200);
+    }
+
+    String health() throws IOException, InterruptedException {
+        URI health = URI.create("http://127.0.0.1:" + project.shopPort() + "/actuator/health");
+        return send(HttpRequest.newBuilder(health).build()).body();
     }
 
     void awaitOutcome(Return taken) throws IOException, InterruptedException {

@@ -119,6 +119,32 @@ class FirstRefundIT {
         assertThat(moved(List.of(name))).containsExactly(new RefundTotal(1, 700));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "temporal"})
+    void example_shop_also_works_on_spring_boot_3(String transport) throws Exception {
+        assertThat(project.run("""
+                mkdir -p boot-3
+                cp -R examples/order-service/src boot-3
+                sed '/spring-boot-starter-parent/{n;s/>.*</>3.5.16</;}; s/starter-webmvc/starter-web/' \\
+                  examples/order-service/pom.xml >boot-3/pom.xml
+                ./refunds mvn -q -f boot-3 package
+                jar -tf boot-3/target/shop.jar
+                """)).contains("spring-boot-3.5.16.jar");
+        String payment = "boot-3-" + transport;
+        ledger().capture(order(payment));
+        var taken = new ExampleShop.Return(payment, payment, 700, 1);
+
+        try (ExampleShop shop =
+                new ExampleShop(project, "boot-3/target/shop.jar", List.of("--refund-fence.transport=" + transport))) {
+            shop.takeBack(taken);
+            shop.awaitOutcome(taken);
+
+            assertThat(shop.outcomes(taken)).isEqualTo("[\"SUCCEEDED\"]");
+            assertThat(shop.health()).contains("\"refundFence\":{\"status\":\"UP\"");
+            assertThat(moved(List.of(payment))).containsExactly(new RefundTotal(1, 700));
+        }
+    }
+
     /** The tenth refund of each payment is rolled back. Each has its own amount, a power of two, so the sum shows which were paid. */
     @ParameterizedTest
     @ValueSource(strings = {"http", "temporal"})
@@ -136,7 +162,7 @@ class FirstRefundIT {
         }
         List<String> settings = List.of("--refund-fence.outbox.lease=10s", "--refund-fence.transport=" + transport);
 
-        try (ExampleShop shop = new ExampleShop(project, settings)) {
+        try (ExampleShop shop = new ExampleShop(project, "examples/order-service/target/shop.jar", settings)) {
             shop.takeBackWhileKilled(returns, KILLS);
 
             List<ExampleShop.Return> committed =
