@@ -58,7 +58,9 @@ public final class TraceParent {
                     .wrap(work);
         }
 
+        // The shop chooses OpenTelemetry's version, and older ones have no default for this method.
         @Override
+        @SuppressWarnings("deprecation")
         public Iterable<String> keys(String traceParent) {
             return List.of(HEADER);
         }
