@@ -68,6 +68,8 @@
     <thymeleaf.version>3.1.8.RELEASE</thymeleaf.version>
     <logback.version>1.6.10</logback.version>
     <awaitility.version>4.4.1</awaitility.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
+    <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
     <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <maven-failsafe-plugin.version>3.7.0</maven-failsafe-plugin.version>
 
@@ -76,7 +78,7 @@
     <stripe.version>34.1.0</stripe.version>
     <springdoc.version>3.4.0</springdoc.version>
     <!-- The one that springdoc brings. -->
-    <swagger.version>2.2.56</swagger.version>
+    <swagger.version>3.0.0</swagger.version>
     <therapi.version>0.16.0</therapi.version>
     <!-- The newest version in which we could get all of Temporal's modules. They cannot be mixed:
          TestActivityEnvironment of temporal-testing 1.38 calls a constructor that temporal-sdk 1.42 no longer has. -->
@@ -138,8 +140,8 @@
       <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-api</artifactId><version>${springdoc.version}</version></dependency>
       <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-common</artifactId><version>${springdoc.version}</version></dependency>
       <dependency><groupId>com.github.therapi</groupId><artifactId>therapi-runtime-javadoc</artifactId><version>${therapi.version}</version></dependency>
-      <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId><version>${swagger.version}</version></dependency>
-      <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations-jakarta</artifactId><version>${swagger.version}</version></dependency>
+      <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models</artifactId><version>${swagger.version}</version></dependency>
+      <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations</artifactId><version>${swagger.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
