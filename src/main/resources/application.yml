@@ -66,6 +66,8 @@ management:
     spring.security: false
     # Otherwise each run of a background task creates a trace.
     tasks.scheduled: false
+  # For refund.provider.calls.active.
+  metrics.observations.include-active-long-task-timer: true
   metrics.distribution.slo:
     refund.provider.calls: 50ms,100ms,250ms,500ms,1s,2s,5s,10s,30s,60s
   # Spans are exported only if an endpoint is set: see docs/reference/metrics.md.

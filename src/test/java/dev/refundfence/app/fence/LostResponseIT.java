@@ -148,6 +148,7 @@ class LostResponseIT {
                         "refund_provider_calls_seconds_count{error=\"none\",kind=\"lookup\",outcome=\"succeeded\""))
                 .isPositive();
         assertThat(numbers.sum("refund_provider_calls_seconds_bucket")).isPositive();
+        assertThat(numbers.page()).contains("refund_provider_calls_active_seconds");
         assertThat(numbers.sum("refund_database_up")).isEqualTo(1);
     }
 

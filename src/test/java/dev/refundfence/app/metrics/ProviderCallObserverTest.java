@@ -71,7 +71,7 @@ class ProviderCallObserverTest {
 
     static ProviderGateway observed(MeterRegistry meters, ProviderGateway gateway) {
         ObservationRegistry observations = ObservationRegistry.create();
-        observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+        observations.observationConfig().observationHandler(DefaultMeterObservationHandler.builder(meters).includeActiveObservationLongTaskTimer(true).build());
         return new ProviderCallObserver(observations).observe("ledger", gateway);
     }
 

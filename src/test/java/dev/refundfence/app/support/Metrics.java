@@ -11,11 +11,13 @@ public record Metrics(RestClient application) {
         return new Metrics(RestClient.create(stack.applicationManagementUrl()));
     }
 
+    public String page() {
+        return Objects.requireNonNull(application.get().uri("/actuator/prometheus").retrieve().body(String.class));
+    }
+
     /** The sum of all series with this prefix. Labels must be in alphabetical order. */
     public double sum(String series) {
-        String page = application.get().uri("/actuator/prometheus").retrieve().body(String.class);
-        return Objects.requireNonNull(page)
-                .lines()
+        return page().lines()
                 .filter(line -> line.startsWith(series))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .sum();
