@@ -394,9 +394,9 @@
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
-              <!-- Main code gets every check but UnnamedVariable, a matter of style that older code does not follow.
+              <!-- Main code gets every check but two about style, which older code does not follow.
                    All tests get the checks that detect a test that cannot fail. -->
-              <compilerArgument>${errorprone} -Xep:UnnamedVariable:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</compilerArgument>
+              <compilerArgument>${errorprone} -Xep:UnnamedVariable:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</compilerArgument>
               <testCompilerArgument>${errorprone} -XepDisableAllChecks ${errorprone.tests}</testCompilerArgument>
               <compilerArgs>
                 <!-- Left out of "all": processing (JUnit's annotations have no processor), classfile (reports

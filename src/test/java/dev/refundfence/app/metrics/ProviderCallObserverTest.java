@@ -71,7 +71,11 @@ class ProviderCallObserverTest {
 
     static ProviderGateway observed(MeterRegistry meters, ProviderGateway gateway) {
         ObservationRegistry observations = ObservationRegistry.create();
-        observations.observationConfig().observationHandler(DefaultMeterObservationHandler.builder(meters).includeActiveObservationLongTaskTimer(true).build());
+        observations
+                .observationConfig()
+                .observationHandler(DefaultMeterObservationHandler.builder(meters)
+                        .includeActiveObservationLongTaskTimer(true)
+                        .build());
         return new ProviderCallObserver(observations).observe("ledger", gateway);
     }
 

@@ -12,7 +12,8 @@ public record Metrics(RestClient application) {
     }
 
     public String page() {
-        return Objects.requireNonNull(application.get().uri("/actuator/prometheus").retrieve().body(String.class));
+        return Objects.requireNonNull(
+                application.get().uri("/actuator/prometheus").retrieve().body(String.class));
     }
 
     /** The sum of all series with this prefix. Labels must be in alphabetical order. */
