@@ -7,6 +7,7 @@ enum Dialect {
     // server_uuid. MariaDB has no server_uuid, and skips the versioned comment around it.
     MYSQL(
             "outbox-mysql.sql",
+            "outbox-upgrade-mysql.sql",
             "ON DUPLICATE KEY UPDATE name = name",
             "SELECT CONCAT_WS('', DATABASE()), CONCAT_WS(' ', @@hostname, @@port, RIGHT(UUID(), 12) /*!80000 , @@server_uuid */)",
             "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000"),
@@ -14,6 +15,7 @@ enum Dialect {
     // tenants with schemas of their own can share one table in "public".
     POSTGRESQL(
             "outbox-postgresql.sql",
+            "outbox-upgrade-postgresql.sql",
             "ON CONFLICT DO NOTHING",
             """
             SELECT concat(current_database(), '.',
@@ -23,11 +25,15 @@ enum Dialect {
     /** For tests and experiments. If two transactions insert the same key concurrently, the second throws. */
     H2(
             "outbox-postgresql.sql",
+            "outbox-upgrade-h2.sql",
             "",
             "SELECT CONCAT(CURRENT_CATALOG, '.', CURRENT_SCHEMA), COALESCE(DATABASE_PATH(), 'memory')",
             "SELECT CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)");
 
     final String createTableScript;
+
+    /** Converts the table of version 0.1 or 0.2. */
+    final String upgradeTableScript;
 
     /** The clause that makes an INSERT ignore a duplicate key. In PostgreSQL that error would abort the transaction. */
     final String ignoreDuplicateClause;
@@ -38,8 +44,14 @@ enum Dialect {
     /** Selects the milliseconds since 1970, whatever the session's time zone is. */
     final String nowQuery;
 
-    Dialect(String createTableScript, String ignoreDuplicate, String locationQuery, String nowQuery) {
+    Dialect(
+            String createTableScript,
+            String upgradeTableScript,
+            String ignoreDuplicate,
+            String locationQuery,
+            String nowQuery) {
         this.createTableScript = createTableScript;
+        this.upgradeTableScript = upgradeTableScript;
         this.ignoreDuplicateClause = ignoreDuplicate;
         this.locationQuery = locationQuery;
         this.nowQuery = nowQuery;

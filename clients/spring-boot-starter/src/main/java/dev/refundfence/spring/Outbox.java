@@ -8,21 +8,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
-import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * All SQL for the table {@code refund_outbox} in the application's database. Each row is a payment registration or a refund request, which
+ * All SQL for the rows of the table {@code refund_outbox} in the application's database. Each row is a payment registration or a refund request, which
  * background threads (the relay) send to Refund Fence. A row is delivered once Refund Fence has stored its request.
  *
  * <p>One extra row holds the cursor of Refund Fence's outcome feed, so that only one instance reads the feed at a time. All times come from
@@ -34,7 +28,6 @@ final class Outbox {
     static final String KIND_REFUND = "refund";
     static final String KIND_FEED = "feed";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
     private static final int MAX_PROBLEM_LENGTH = 500;
     private static final int ROWS_PER_PAGE = 1_000;
     private static final Duration LEASE_PER_PAGE = Duration.ofMinutes(1);
@@ -111,48 +104,13 @@ final class Outbox {
         dialect = Dialect.of(String.valueOf(product));
     }
 
-    /** Checks that the table exists, and creates it if {@code mayCreate} is true. Then records which table the relay uses. */
-    void ensureAndLocateTable(boolean mayCreate) {
-        var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
-        if (!hasColumn("name")) {
-            if (!mayCreate) {
-                throw new IllegalStateException("the table refund_outbox is missing: create it with " + script.getPath()
-                        + " from the starter's jar, or set refund-fence.outbox.create-table=true");
-            }
-            createTable(script);
-        }
-        if (!hasColumn("last_rejection_code")) {
-            throw new IllegalStateException("the table refund_outbox does not match " + script.getPath()
-                    + " in the starter's jar; if an older starter created it, see docs/how-to/change-over.md");
-        }
+    /** Checks the table, and creates or converts it if {@code mayChange} is true. Then records which table the relay uses. */
+    void ensureAndLocateTable(boolean mayChange) {
+        new OutboxSchema(database, relayTransactions, dialect).ensureCurrent(mayChange);
         // A multi-tenant DataSource picks the database by a thread-local, which the application's migrations may have
         // left set on this thread. A new thread has none set, and so reaches the same table as the relay's threads.
         CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
                 .join();
-    }
-
-    private void createTable(ClassPathResource script) {
-        try {
-            relayTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
-        } catch (ScriptException failed) {
-            // Another instance may have run the script at the same time.
-            if (!hasColumn("name")) {
-                throw failed;
-            }
-            LOG.warn(
-                    "{} failed; this is harmless only if another instance has already run the script",
-                    script.getPath(),
-                    failed);
-        }
-    }
-
-    private boolean hasColumn(String column) {
-        try {
-            inRelayTransaction(() -> jdbc.queryForList("SELECT " + column + " FROM refund_outbox WHERE FALSE"));
-            return true;
-        } catch (BadSqlGrammarException missing) {
-            return false;
-        }
     }
 
     /** The database's time, in milliseconds since 1970. */

@@ -57,7 +57,7 @@ record RefundFenceProperties(
      *     The starter fetches the refund whenever it may have missed an update, and once more at the end of this period.
      * @param retention How long to keep the outbox rows of payments that were sent to Refund Fence, and of succeeded refunds that are older
      *     than {@code watch-for}. The rows of other refunds are never deleted.
-     * @param createTable Whether to create the {@code refund_outbox} table at startup.
+     * @param createTable Whether to create or upgrade the {@code refund_outbox} table at startup.
      */
     record OutboxSettings(
             @DefaultValue("4") int threads,

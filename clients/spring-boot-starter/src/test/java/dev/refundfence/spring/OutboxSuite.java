@@ -391,17 +391,6 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void outbox_table_with_outdated_schema_is_rejected() {
-        jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN last_rejection_code TO other");
-        try {
-            assertThatThrownBy(() -> shop.getBean(Outbox.class).ensureAndLocateTable(true))
-                    .hasMessageContaining("change-over.md");
-        } finally {
-            jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN other TO last_rejection_code");
-        }
-    }
-
-    @Test
     void database_time_ignores_session_time_zone() {
         commit(() -> {
             jdbc.execute(isMysql() ? "SET time_zone = '+05:00'" : "SET TIME ZONE '+05:00'");
