@@ -43,6 +43,7 @@
     <module>ledger</module>
     <module>dev/ledger-faults</module>
     <module>dev/simulator</module>
+    <module>dev/name-check</module>
     <module>src</module>
     <module>dev/cli</module>
   </modules>
@@ -52,7 +53,7 @@
     <!-- False in the modules that others depend on, which a release stages. -->
     <internal>true</internal>
     <!-- The modules that are in neither production jar, and so not in the bill of materials. -->
-    <not.shipped>refund-fence-provider-testkit,refund-fence-fakes,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-spring-boot-starter-test,refund-fence-services,refund-fence-ledger-faults,refund-fence-simulator,refund-fence-dev-cli</not.shipped>
+    <not.shipped>refund-fence-provider-testkit,refund-fence-fakes,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-spring-boot-starter-test,refund-fence-services,refund-fence-ledger-faults,refund-fence-simulator,refund-fence-name-check,refund-fence-dev-cli</not.shipped>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 

@@ -17,6 +17,8 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # .ci/check-names builds the last release from its commit.
+          fetch-depth: 0
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
