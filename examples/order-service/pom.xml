@@ -22,6 +22,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${refundfence.version}</version></dependency>
     <!-- The shop's own WorkflowClient. With refund-fence.transport=http, the shop does not need it. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId><version>1.38.0</version></dependency>
+    <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>1.42.0</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <!-- Shows refunds that cannot be delivered, at /actuator/health. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>

@@ -26,15 +26,11 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteResult;
-import dev.refundfence.workflow.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
 import dev.refundfence.workflow.contract.RefundRequest;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.failure.ApplicationFailure;
-import io.temporal.testing.TestActivityEnvironment;
-import io.temporal.testing.TestEnvironmentOptions;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.UUID;
@@ -56,12 +52,7 @@ class RefundActivitiesTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @AutoClose
-    private final TestActivityEnvironment temporal =
-            TestActivityEnvironment.newInstance(TestEnvironmentOptions.newBuilder()
-                    .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
-                            .setDataConverter(RefundDataConverter.create())
-                            .build())
-                    .build());
+    private final ActivityCaller temporal = new ActivityCaller();
 
     private final LossyDataSource database = new LossyDataSource(store.pool);
     private final ScriptedGateway provider = new ScriptedGateway();
@@ -72,7 +63,7 @@ class RefundActivitiesTest {
         var worker = new Worker(database.dataSource(), provider);
         var transactions = new Transactions(database.dataSource());
         var balances = new PermitBalances();
-        temporal.registerActivitiesImplementations(new RefundActivitiesImpl(
+        activities = temporal.start(new RefundActivitiesImpl(
                 WorkflowRequestsTest.requests(transactions, true),
                 new Withdrawals(transactions),
                 worker.claims,
@@ -80,7 +71,6 @@ class RefundActivitiesTest {
                 balances,
                 worker.steps,
                 key -> "/desk/" + key));
-        activities = temporal.newActivityStub(RefundActivities.class);
     }
 
     @Test
