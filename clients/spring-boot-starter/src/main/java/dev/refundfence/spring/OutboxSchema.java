@@ -73,8 +73,8 @@ record OutboxSchema(DataSource database, TransactionOperations transactions, Dia
 
     private boolean hasColumn(String column) {
         try {
-            transactions.executeWithoutResult(_ ->
-                    new JdbcTemplate(database).execute("SELECT " + column + " FROM refund_outbox WHERE FALSE"));
+            transactions.executeWithoutResult(
+                    _ -> new JdbcTemplate(database).execute("SELECT " + column + " FROM refund_outbox WHERE FALSE"));
             return true;
         } catch (BadSqlGrammarException _) {
             return false;

@@ -45,7 +45,9 @@ class RowWritersTest {
                         "RefundSchedule.admit",
                         "LockedPayment.lowerSeenAmounts",
                         "LockedPayment.subtractFromSeenAmount",
-                        "Jobs.markHandled");
+                        "Jobs.markHandled",
+                        // Only migrate runs this, while no instance can start.
+                        "ConvertedPayments.convert");
     }
 
     /** Returns the class and method of each match in the main code of all modules. */

@@ -148,8 +148,7 @@ class ConversionTest {
     void line_that_was_checked_again_has_the_key_of_its_file_and_keeps_its_refund() {
         assertThat(database.rows("""
                         SELECT operation_key, JSON_VALUE(request, '$.key.value'), refund_key
-                        FROM batch_lines JOIN batch_verdicts USING (batch_id, line) WHERE batch_id = 6"""))
-                .containsExactly("ticket ticket ticket:again");
+                        FROM batch_lines JOIN batch_verdicts USING (batch_id, line) WHERE batch_id = 6""")).containsExactly("ticket ticket ticket:again");
     }
 
     @Test

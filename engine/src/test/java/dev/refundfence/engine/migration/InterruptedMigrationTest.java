@@ -30,6 +30,7 @@ class InterruptedMigrationTest {
     private static final int STRIDE = Integer.getInteger("migration.stride", 40);
 
     /** Cuts all of a migration's connections after some writes have reached the server, as {@code kill -9} does. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // The driver's interface declares it.
     public static final class Killer implements QueryInterceptor {
         static final AtomicInteger WRITES_LEFT = new AtomicInteger();
 
