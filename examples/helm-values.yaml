@@ -34,6 +34,8 @@ settings:
     # The addresses of the ingress controllers' pods, and no others.
     tomcat.remoteip.internal-proxies: 10\.42\.7\.\d+
   refunds:
+    # Temporal's UI and each workflow's result link to this address.
+    desk.url: https://tools.example.com/refunds/desk
     callers.shop.limits.EUR: 5000000
     providers.ledger.base-url: https://ledger.example.com
     operators:

@@ -2,15 +2,12 @@ package dev.refundfence.activity;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.calls.WorkerSteps;
-import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
-import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.IntakeResult;
@@ -26,7 +23,7 @@ import java.util.UUID;
 /** Implements the refund workflow's activities. Each activity delegates to the class that does the work. Thread-safe. */
 public record RefundActivitiesImpl(
         WorkflowRequests requests,
-        Withdrawals withdrawals,
+        WorkflowCancels cancels,
         Claims claims,
         Admissions admissions,
         PermitBalances permitBalances,
@@ -45,24 +42,38 @@ public record RefundActivitiesImpl(
     }
 
     @Override
+    public void recordRejection(RefundRequest request, IntakeResult.Rejected rejection) {
+        StepRunner.runVoid("recordRejection", () -> requests.recordRejection(request, workflowId(), rejection));
+    }
+
+    @Override
+    public void recordUndecodable(String json, IntakeResult.Rejected rejection) {
+        StepRunner.runVoid("recordUndecodable", () -> requests.recordUndecodable(json, workflowId(), rejection));
+    }
+
+    private static String workflowId() {
+        return Activity.getExecutionContext().getInfo().getWorkflowId();
+    }
+
+    @Override
+    public boolean isStored(RefundKey key) {
+        return StepRunner.run("isStored", () -> requests.isStored(key));
+    }
+
+    @Override
+    public CancelResult cancelRequest(RefundKey key) {
+        return StepRunner.run("cancelRequest", () -> cancels.cancelRequest(key));
+    }
+
+    @Override
+    public void applyDiscardedCancel(RefundKey key) {
+        var discarded = new DiscardedCancels(Activity.getExecutionContext().getWorkflowClient(), cancels);
+        StepRunner.runVoid("applyDiscardedCancel", () -> discarded.apply(key));
+    }
+
+    @Override
     public CancelResult cancel(RefundKey key) {
-        return StepRunner.run("cancel", () -> {
-            try {
-                return switch (withdrawals.cancelFromWorkflow(key)) {
-                    case CancellationResult.AlreadySent sent -> CancelResult.TOO_LATE;
-                    case CancellationResult.Closed closed -> CancelResult.TOO_LATE;
-                    case CancellationResult.InProgress busy -> CancelResult.TRY_LATER;
-                    case CancellationResult.Cancelled cancelled -> CancelResult.CANCELLED;
-                    case CancellationResult.CancelledBeforeRequest successor -> CancelResult.CANCELLED;
-                    // A database restore may have lost a refund that was paid, so do not report it as cancelled.
-                    case CancellationResult.NotFound lost -> CancelResult.TOO_LATE;
-                };
-            } catch (RecoveryModeException inRecoveryMode) {
-                // Return instead of letting Temporal retry, so that the workflow can continue its lookups during
-                // recovery mode.
-                return CancelResult.TRY_LATER;
-            }
-        });
+        return StepRunner.run("cancel", () -> cancels.cancelRefund(key));
     }
 
     @Override

@@ -1,12 +1,15 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.workflow.contract.RawRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RequestSigner;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,22 @@ public final class RequestVerifier {
                 RejectionCode.SIGNATURE_INVALID,
                 "signature: does not match the request for any secret in refunds.callers." + request.caller()
                         + ".secrets. Check the caller and the secret, and sign exactly the fields that you send, without nulls");
+    }
+
+    /** Whether a malformed request comes from this caller. Call {@link #decrypt} first. */
+    boolean isAuthentic(Caller caller, RefundRequest request) {
+        return isAuthentic(caller, request.signature(), signer -> signer.hasSigned(request));
+    }
+
+    /** Whether undecodable input comes from this caller. */
+    boolean isAuthentic(Caller caller, RawRequest request) {
+        return isAuthentic(caller, request.text("signature"), signer -> signer.hasSigned(request));
+    }
+
+    private boolean isAuthentic(Caller caller, @Nullable String signature, Predicate<RequestSigner> hasSigned) {
+        List<RequestSigner> own = signers.get(caller.value());
+        return own != null
+                && (signature == null ? trustsNamespace : own.stream().anyMatch(hasSigned));
     }
 
     private @Nullable Rejected verifyUnsigned(RefundRequest request) {

@@ -26,6 +26,13 @@ final class StepRunner {
 
     private StepRunner() {}
 
+    static void runVoid(String step, Runnable body) {
+        run(step, () -> {
+            body.run();
+            return "nothing";
+        });
+    }
+
     @SuppressWarnings("try") // The resources only restore the log context.
     static <T> T run(String step, Supplier<T> body) {
         String workflowId = Activity.getExecutionContext().getInfo().getWorkflowId();

@@ -1,13 +1,19 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.workflow.contract.RawRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Validates, authenticates and stores the refund requests that come through Temporal. Thread-safe. */
 public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests, RejectedRequests rejectedRequests) {
@@ -28,20 +34,46 @@ public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests
                 }
                 IntakeResult result = requests.withoutWorkflowStart().accept(request, Requester.SHOP);
                 yield result instanceof IntakeResult.Rejected rejected
-                        ? recordRejection(request.key(), decrypted, rejected)
+                        ? record(request.key(), decrypted, rejected)
                         : result;
             }
             case RefundRequestValidator.Rejected malformed -> {
                 var rejected = new IntakeResult.Rejected(malformed.code(), malformed.message());
                 RefundKey key = RefundRequestValidator.keyIfValid(decrypted);
-                yield key != null && verifier.verify(decrypted) == null
-                        ? recordRejection(key, decrypted, rejected)
-                        : rejected;
+                yield key != null && verifier.verify(decrypted) == null ? record(key, decrypted, rejected) : rejected;
             }
         };
     }
 
-    private IntakeResult recordRejection(RefundKey key, RefundRequest request, IntakeResult.Rejected rejected) {
+    /** Lists a request that its workflow has rejected. If the request's key is malformed, the workflow ID may still say whose it is. */
+    void recordRejection(RefundRequest request, String workflowId, IntakeResult.Rejected rejected) {
+        RefundRequest decrypted = verifier.decrypt(request);
+        findKey(request.caller(), request.operationKey(), workflowId)
+                .filter(key -> verifier.isAuthentic(key.caller(), decrypted))
+                .ifPresent(key -> record(key, decrypted, rejected));
+    }
+
+    /** Lists input that is not a request, with those of its fields that can be read. */
+    void recordUndecodable(String json, String workflowId, IntakeResult.Rejected rejected) {
+        RawRequest raw = RawRequest.parse(json);
+        findKey(raw.text("caller"), raw.text("operationKey"), workflowId)
+                .filter(key -> verifier.isAuthentic(key.caller(), raw))
+                .ifPresent(key -> rejectedRequests.record(
+                        key, raw.text("paymentId"), raw.wholeNumber("amountMinor"), raw.text("currency"), rejected));
+    }
+
+    private static Optional<RefundKey> findKey(
+            @Nullable String caller, @Nullable String operationKey, String workflowId) {
+        return caller != null && Caller.isValid(caller) && operationKey != null && OperationKey.isValid(operationKey)
+                ? Optional.of(new RefundKey(new Caller(caller), new OperationKey(operationKey)))
+                : WorkflowIds.keyOf(workflowId);
+    }
+
+    boolean isStored(RefundKey key) {
+        return requests.intake().exists(key);
+    }
+
+    private IntakeResult record(RefundKey key, RefundRequest request, IntakeResult.Rejected rejected) {
         return rejectedRequests.record(key, request.paymentId(), request.amountMinor(), request.currency(), rejected);
     }
 }

@@ -65,7 +65,7 @@ class RefundActivitiesTest {
         var balances = new PermitBalances();
         activities = temporal.start(new RefundActivitiesImpl(
                 WorkflowRequestsTest.requests(transactions, true),
-                new Withdrawals(transactions),
+                new WorkflowCancels(new Withdrawals(transactions)),
                 worker.claims,
                 StoreFixture.admissions(transactions, balances),
                 balances,

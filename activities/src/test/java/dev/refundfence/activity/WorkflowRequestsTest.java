@@ -11,8 +11,10 @@ import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RequestSigner;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -28,6 +30,8 @@ class WorkflowRequestsTest {
     private static final RequestSigner OLD_SECRET = new RequestSigner("o".repeat(32));
     private static final RequestSigner NEW_SECRET = new RequestSigner("n".repeat(32));
     private static final RequestSigner WRONG_SECRET = new RequestSigner("w".repeat(32));
+    private static final IntakeResult.Rejected UNDECODABLE =
+            new IntakeResult.Rejected(RejectionCode.BODY_INVALID, "amountMinor: expected a whole number");
 
     @AutoClose
     private static final StoreFixture STORE = StoreFixture.shared();
@@ -120,6 +124,46 @@ class WorkflowRequestsTest {
         requiringSignatures.accept(NEW_SECRET.sign(wrong));
         trustingNamespace.accept(RefundRequest.of("shop", key + "-2", payment, 1500, currency));
         assertThat(rejected.ofPayment("shop", List.of(payment))).hasSize(2);
+    }
+
+    @Test
+    void invalid_start_is_recorded_only_if_the_caller_is_authenticated() {
+        var rejected = new RejectedRequests(STORE.transactions);
+        var wrongId = new IntakeResult.Rejected(RejectionCode.WORKFLOW_ID_INVALID, "workflow ID");
+
+        requiringSignatures.recordRejection(request, "my-refund", wrongId);
+        trustingNamespace.recordRejection(WRONG_SECRET.sign(request), "my-refund", wrongId);
+        assertThat(rejected.search(key)).isEmpty();
+
+        requiringSignatures.recordRejection(NEW_SECRET.sign(withText("encrypted", null)), "my-refund", wrongId);
+        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("code", "workflow_id_invalid");
+    }
+
+    @Test
+    void undecodable_input_is_recorded_only_if_the_caller_is_authenticated() {
+        var rejected = new RejectedRequests(STORE.transactions);
+        String canonical = """
+                {"amountMinor":1998.9999999999998,"caller":"shop","operationKey":"%s","paymentId":"p"}""".formatted(key);
+        String signature = HexFormat.of()
+                .formatHex(SigningSecret.of("n".repeat(32)).sign("refund-fence request v1\nrefund\n" + canonical));
+        String signed = "{\"signature\": \"" + signature + "\", \"reason\": null, " + canonical.substring(1);
+
+        requiringSignatures.recordUndecodable(canonical, "any", UNDECODABLE);
+        requiringSignatures.recordUndecodable("", "refund/shop/" + key, UNDECODABLE);
+        trustingNamespace.recordUndecodable(signed.replace("1998", "1999"), "any", UNDECODABLE);
+        trustingNamespace.recordUndecodable("", "refund/other-shop/" + key, UNDECODABLE);
+        assertThat(rejected.search(key)).isEmpty();
+
+        requiringSignatures.recordUndecodable(signed, "any", UNDECODABLE);
+        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("paymentId", "p");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[1", "{\"a\": [1", "{\"caller\": 5}", "{\"amountMinor\": 99999999999999999999}"})
+    void workflow_id_identifies_input_that_has_no_key(String json) {
+        trustingNamespace.recordUndecodable(json, "refund/shop/" + key, UNDECODABLE);
+
+        assertThat(new RejectedRequests(STORE.transactions).search(key)).hasSize(1);
     }
 
     // If the inputs of the next two tests caused an exception, Temporal would retry the activity forever. The stuck run

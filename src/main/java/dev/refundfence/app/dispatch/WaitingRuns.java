@@ -1,7 +1,12 @@
 package dev.refundfence.app.dispatch;
 
 import com.google.protobuf.ByteString;
+import dev.refundfence.activity.DiscardedCancels;
+import dev.refundfence.activity.WorkflowCancels;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.fence.OpenRefunds;
+import dev.refundfence.engine.intake.RejectedRequests;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
@@ -19,7 +24,6 @@ import io.temporal.client.WorkflowTargetOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +33,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps Temporal's UI up to date for waiting refunds that the dispatcher does not wake. Refunds are paid correctly without this class.
- * Instances need no coordination.
+ * Keeps Temporal's UI up to date for waiting refunds that the dispatcher does not wake, and applies the cancels of terminated runs
+ * without waiting until their refunds are due. Refunds are paid correctly without this class. Instances need no coordination.
  */
 @Component
 final class WaitingRuns {
@@ -45,6 +49,9 @@ final class WaitingRuns {
     private static final Set<String> WAITING_STATES = Set.of("ready", "running", "manual_review");
 
     private final OpenRefunds refunds;
+    private final RejectedRequests rejectedRequests;
+    private final WorkflowCancels cancels;
+    private final DiscardedCancels discardedCancels;
     private final WorkflowClient client;
     private final int pageSize;
     private volatile ByteString nextPage = ByteString.EMPTY;
@@ -52,12 +59,21 @@ final class WaitingRuns {
     private volatile Instant terminatedSince = Instant.now().minus(Duration.ofDays(1));
 
     @Autowired
-    WaitingRuns(OpenRefunds refunds, WorkflowClient client) {
-        this(refunds, client, PAGE_SIZE);
+    WaitingRuns(
+            OpenRefunds refunds, RejectedRequests rejectedRequests, WorkflowCancels cancels, WorkflowClient client) {
+        this(refunds, rejectedRequests, cancels, client, PAGE_SIZE);
     }
 
-    WaitingRuns(OpenRefunds refunds, WorkflowClient client, int pageSize) {
+    WaitingRuns(
+            OpenRefunds refunds,
+            RejectedRequests rejectedRequests,
+            WorkflowCancels cancels,
+            WorkflowClient client,
+            int pageSize) {
         this.refunds = refunds;
+        this.rejectedRequests = rejectedRequests;
+        this.cancels = cancels;
+        this.discardedCancels = new DiscardedCancels(client, cancels);
         this.client = client;
         this.pageSize = pageSize;
     }
@@ -73,13 +89,32 @@ final class WaitingRuns {
             client.listExecutions(query)
                     .flatMap(run -> WorkflowIds.keyOf(run.getExecution().getWorkflowId()).stream())
                     .distinct()
-                    .map(refunds::findOpen)
-                    .flatMap(Optional::stream)
-                    .forEach(this::startIfMissing);
+                    .forEach(this::continueAfterTermination);
             terminatedSince = started.minus(LISTING_OVERLAP);
         } catch (DatabaseFailedException | StatusRuntimeException | WorkflowServiceException e) {
             logFailure("terminated", e);
         }
+    }
+
+    private void continueAfterTermination(RefundKey key) {
+        ValidRefundRequest refund = refunds.findOpen(key).orElse(null);
+        if (refund != null) {
+            discardedCancels.applyAndThen(key, () -> startIfMissing(refund));
+        } else if (isWaitingForProvider(key) && discardedCancels.exists(key)) {
+            // In recovery mode, this does nothing, and the request stays in the inbox.
+            cancels.cancelRequest(key);
+        }
+    }
+
+    // Only an authenticated request is listed. Otherwise any user of the namespace could block any key.
+    private boolean isWaitingForProvider(RefundKey key) {
+        return !rejectedRequests
+                .list(
+                        key.caller().value(),
+                        RejectionCode.PROVIDER_UNAVAILABLE.word(),
+                        key.operationKey().value(),
+                        0)
+                .isEmpty();
     }
 
     private void startIfMissing(ValidRefundRequest refund) {

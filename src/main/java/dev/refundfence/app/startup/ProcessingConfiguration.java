@@ -2,6 +2,7 @@ package dev.refundfence.app.startup;
 
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RequestVerifier;
+import dev.refundfence.activity.WorkflowCancels;
 import dev.refundfence.activity.WorkflowRequests;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.metrics.ProviderCallObserver;
@@ -34,6 +35,7 @@ import org.springframework.context.annotation.Import;
     PermitBalances.class,
     UnansweredSends.class,
     WorkflowRequests.class,
+    WorkflowCancels.class,
     WorkerSteps.class,
     RefundActivitiesImpl.class,
     Dispatcher.class

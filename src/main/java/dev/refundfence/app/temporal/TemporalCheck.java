@@ -2,13 +2,17 @@ package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.settings.StartupException;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.ListSearchAttributesRequest;
+import io.temporal.api.operatorservice.v1.OperatorServiceGrpc.OperatorServiceBlockingStub;
 import io.temporal.api.workflowservice.v1.CountWorkflowExecutionsRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
+import io.temporal.client.WorkflowClient;
 import io.temporal.common.SearchAttributeKey;
 import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
@@ -29,7 +33,6 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -47,20 +50,33 @@ public class TemporalCheck {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
     private static final Set<Status.Code> SLOW_CODES =
             Set.of(Status.Code.DEADLINE_EXCEEDED, Status.Code.RESOURCE_EXHAUSTED);
+    private static final Metadata.Key<String> NAMESPACE_HEADER =
+            Metadata.Key.of("temporal-namespace", Metadata.ASCII_STRING_MARSHALLER);
 
     private final WorkflowServiceStubs stubs;
     private final OperatorServiceStubs operatorService;
     private final String namespace;
 
-    TemporalCheck(WorkflowServiceStubs stubs, @Value("${spring.temporal.namespace}") String namespace) {
-        this.stubs = stubs;
+    TemporalCheck(WorkflowClient client) {
+        // Temporal Cloud requires the header temporal-namespace. Only a client's stubs add it, not Spring's bean.
+        this.stubs = client.getWorkflowServiceStubs();
+        this.namespace = client.getOptions().getNamespace();
         this.operatorService = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
                 .setChannel(stubs.getRawChannel())
                 // The raw channel carries no API key.
                 .setGrpcMetadataProviders(stubs.getOptions().getGrpcMetadataProviders())
                 .setHeaders(stubs.getOptions().getHeaders())
                 .validateAndBuildWithDefaults());
-        this.namespace = namespace;
+    }
+
+    // The header is set for each call, because Temporal Cloud rejects it on the connection's GetSystemInfo.
+    private OperatorServiceBlockingStub operatorStub() {
+        var header = new Metadata();
+        header.put(NAMESPACE_HEADER, namespace);
+        return operatorService
+                .blockingStub()
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(header))
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     void prepareNamespaceOrRejectStart() {
@@ -72,11 +88,34 @@ public class TemporalCheck {
         try {
             addMissingSearchAttributes();
         } catch (StatusRuntimeException rejected) {
+            if (isOutOfAttributes(rejected)) {
+                throw StartupException.serviceUnusable(
+                        namespaceAndAddress() + " has no room for our search attributes: " + describe(rejected) + "\n"
+                                + adviceOnRoom(),
+                        rejected);
+            }
             // ALREADY_EXISTS: another instance added them just now.
             if (rejected.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                 requireSearchAttributesByQuery(rejected);
             }
         }
+    }
+
+    // Temporal has no specific code for this error, so match on the description.
+    private static boolean isOutOfAttributes(StatusRuntimeException e) {
+        return e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT
+                && String.valueOf(e.getStatus().getDescription()).contains("cannot have more than");
+    }
+
+    private static String adviceOnRoom() {
+        Map<IndexedValueType, Long> needed = requiredAttributes().values().stream()
+                .collect(Collectors.groupingBy(type -> type, Collectors.counting()));
+        return ("Refund Fence needs %s search attributes of type Int and %s of type Keyword. Without Elasticsearch, a namespace has"
+                        + " room for only 3 and 10. If other attributes take that room, create a namespace for Refund Fence alone,"
+                        + " and set TEMPORAL_NAMESPACE to it.")
+                .formatted(
+                        needed.get(IndexedValueType.INDEXED_VALUE_TYPE_INT),
+                        needed.get(IndexedValueType.INDEXED_VALUE_TYPE_KEYWORD));
     }
 
     /**
@@ -182,9 +221,7 @@ public class TemporalCheck {
         Map<String, IndexedValueType> missing = missingSearchAttributes();
         if (!missing.isEmpty()) {
             LOG.info("adding search attributes to namespace {}: {}", namespace, missing.keySet());
-            var unused = operatorService
-                    .blockingStub()
-                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            var unused = operatorStub()
                     .addSearchAttributes(AddSearchAttributesRequest.newBuilder()
                             .setNamespace(namespace)
                             .putAllSearchAttributes(missing)
@@ -220,7 +257,8 @@ public class TemporalCheck {
             throw StartupException.serviceUnusable(
                     namespaceAndAddress() + " is missing search attributes, and they could not be added: "
                             + describe(rejected)
-                            + "\nCheck TEMPORAL_NAMESPACE. If it is correct,"
+                            + "\n" + adviceOnRoom()
+                            + "\nOtherwise check TEMPORAL_NAMESPACE. If it is correct,"
                             + " ask an administrator to add the attributes (on Temporal Cloud, in the namespace settings):"
                             + commands,
                     rejected);
@@ -254,9 +292,7 @@ public class TemporalCheck {
     /** Returns the missing attributes. Throws {@link StartupException} if one exists with another type. */
     Map<String, IndexedValueType> missingSearchAttributes() {
         Map<String, IndexedValueType> missing = requiredAttributes();
-        operatorService
-                .blockingStub()
-                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        operatorStub()
                 .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
                         .setNamespace(namespace)
                         .build())

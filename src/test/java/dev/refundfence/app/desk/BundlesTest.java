@@ -114,7 +114,6 @@ class BundlesTest {
         assertHasMessages(allBut(Batches.RejectionReason.APPROVAL_REQUIRED), "obstacle.");
         assertHasMessages(
                 allBut(
-                        RejectionCode.IDEMPOTENCY_KEY_INVALID,
                         RejectionCode.SIGNATURE_MISSING,
                         RejectionCode.SIGNATURE_INVALID,
                         RejectionCode.BALANCE_CHANGED,

@@ -11,9 +11,12 @@ import dev.refundfence.workflow.contract.TaskQueues;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueResponse;
+import io.temporal.api.workflowservice.v1.RespondWorkflowTaskCompletedRequest;
+import io.temporal.api.workflowservice.v1.RespondWorkflowTaskFailedRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
-import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.common.interceptors.WorkflowClientCallsInterceptor;
@@ -21,9 +24,9 @@ import io.temporal.common.interceptors.WorkflowClientCallsInterceptor.DescribeWo
 import io.temporal.common.interceptors.WorkflowClientCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkflowClientInterceptorBase;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the dispatcher does with the run of a refund that is due: it starts a missing run, and replaces one that ignores an admission. */
@@ -125,6 +129,9 @@ class StuckRunTest {
         AtomicBoolean hasClaimed = new AtomicBoolean();
 
         dispatchUntil(hasClaimed::get, clientThatDescribesAfter(() -> {
+            if (hasClaimed.get()) {
+                return;
+            }
             scene.claimed(job);
             if (isAdmittedAgain) {
                 scene.change(job, "lane = 'admitted', wake_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
@@ -147,12 +154,49 @@ class StuckRunTest {
 
     @Test
     void workflow_just_picked_up_by_worker_is_not_replaced() throws InterruptedException {
-        String delayed = startAndKeepTaskOpen();
+        String delayed = start();
+        PollWorkflowTaskQueueResponse task = takeTaskOf(delayed);
         scene.change(job, ADMISSION_RAN_OUT);
+        AtomicInteger looks = new AtomicInteger();
 
-        dispatchUntil(this::isAdmitted, clientThatDescribes(asked -> asked, Duration.ZERO));
+        dispatchUntil(this::isAdmitted, clientThatDescribesAfter(() -> {
+            if (looks.incrementAndGet() == 2) {
+                complete(task);
+            }
+        }));
 
         assertThat(openRunId()).isEqualTo(delayed);
+    }
+
+    @Test
+    void sleeping_workflow_that_missed_its_signal_is_signalled_again() throws InterruptedException {
+        String sleeping = start();
+        complete(takeTaskOf(sleeping));
+
+        dispatchAfter(ADMISSION_RAN_OUT);
+
+        assertThat(openRunId()).isEqualTo(sleeping);
+        assertThat(client.fetchHistory(WorkflowIds.forRefund(key)).getEvents())
+                .anyMatch(HistoryEvent::hasWorkflowExecutionSignaledEventAttributes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void workflow_is_replaced_only_if_its_task_keeps_failing(int failures, boolean isReplaced)
+            throws InterruptedException {
+        String failing = start();
+        for (int i = 0; i < failures; i++) {
+            var unused = client.getWorkflowServiceStubs()
+                    .blockingStub()
+                    .respondWorkflowTaskFailed(RespondWorkflowTaskFailedRequest.newBuilder()
+                            .setNamespace(client.getOptions().getNamespace())
+                            .setTaskToken(takeTaskOf(failing).getTaskToken())
+                            .build());
+        }
+
+        dispatchAfter(ADMISSION_RAN_OUT);
+
+        assertThat(!openRunId().equals(failing)).isEqualTo(isReplaced);
     }
 
     /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
@@ -213,32 +257,14 @@ class StuckRunTest {
         });
     }
 
-    /** Shows an open workflow task as a minute old, so that no test has to wait until it counts as stuck. */
     private static WorkflowClient clientThatDescribes(UnaryOperator<WorkflowExecution> which) {
-        return clientThatDescribes(which, Duration.ofMinutes(1));
-    }
-
-    private static DescribeWorkflowOutput withTaskAge(DescribeWorkflowOutput output, Duration age) {
-        var run = output.getDescription().getRawDescription().toBuilder();
-        if (run.getPendingWorkflowTask().hasStartedTime()) {
-            run.getPendingWorkflowTaskBuilder()
-                    .getStartedTimeBuilder()
-                    .setSeconds(Instant.now().minus(age).getEpochSecond());
-        }
-        return new DescribeWorkflowOutput(new WorkflowExecutionDescription(
-                run.build(), client.getOptions().getDataConverter()));
-    }
-
-    private static WorkflowClient clientThatDescribes(UnaryOperator<WorkflowExecution> which, Duration taskAge) {
         var interceptor = new WorkflowClientInterceptorBase() {
             @Override
             public WorkflowClientCallsInterceptor workflowClientCallsInterceptor(WorkflowClientCallsInterceptor next) {
                 return new WorkflowClientCallsInterceptorBase(next) {
                     @Override
                     public DescribeWorkflowOutput describe(DescribeWorkflowInput input) {
-                        return withTaskAge(
-                                super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution()))),
-                                taskAge);
+                        return super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution())));
                     }
                 };
             }
@@ -273,14 +299,25 @@ class StuckRunTest {
 
     private String startAndKeepTaskOpen() {
         String run = start();
-        // Other tests may have left tasks in this queue.
-        Waits.await()
-                .until(
-                        () -> temporal.takeWorkflowTask(TaskQueues.REFUNDS)
-                                .getWorkflowExecution()
-                                .getRunId(),
-                        run::equals);
+        takeTaskOf(run);
         return run;
+    }
+
+    private static PollWorkflowTaskQueueResponse takeTaskOf(String run) {
+        // Other tests may have left tasks in this queue.
+        return Waits.await()
+                .until(
+                        () -> temporal.takeWorkflowTask(TaskQueues.REFUNDS),
+                        task -> task.getWorkflowExecution().getRunId().equals(run));
+    }
+
+    private static void complete(PollWorkflowTaskQueueResponse task) {
+        var unused = client.getWorkflowServiceStubs()
+                .blockingStub()
+                .respondWorkflowTaskCompleted(RespondWorkflowTaskCompletedRequest.newBuilder()
+                        .setNamespace(client.getOptions().getNamespace())
+                        .setTaskToken(task.getTaskToken())
+                        .build());
     }
 
     private WorkflowStub newestRun() {

@@ -2,11 +2,14 @@ package dev.refundfence.app.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.activity.WorkflowCancels;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.temporal.RealTemporal;
 import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowOptions;
@@ -31,7 +34,12 @@ class WaitingRunsTest {
 
     private final RefundScene scene = new RefundScene();
     private final List<Long> jobs = List.of(scene.accepted(), scene.accepted());
-    private final WaitingRuns waitingRuns = new WaitingRuns(scene.openRefunds, temporal.client(), 1);
+    private final WaitingRuns waitingRuns = new WaitingRuns(
+            scene.openRefunds,
+            new RejectedRequests(scene.transactions),
+            new WorkflowCancels(new Withdrawals(scene.transactions)),
+            temporal.client(),
+            1);
 
     @BeforeAll
     static void connect() {
@@ -55,6 +63,23 @@ class WaitingRunsTest {
         waitingRuns.replaceTerminatedRuns();
 
         assertThat(jobs).filteredOn(this::isRunning).containsExactly(open);
+    }
+
+    @Test
+    void terminating_a_run_does_not_undo_its_cancel_unless_that_was_too_late() {
+        long cancelled = jobs.getFirst();
+        long tooLate = jobs.getLast();
+        jobs.forEach(this::startRunThatShowsAHold);
+        jobs.forEach(job -> run(job).cancel());
+        run(cancelled).terminate("the cancel seems to hang");
+        run(tooLate).terminate(RefundStarts.TOO_LATE_TO_CANCEL);
+        awaitListed("Terminated");
+
+        waitingRuns.replaceTerminatedRuns();
+
+        assertThat(jobs)
+                .filteredOn(job -> scene.openRefunds.findOpen(scene.key(job)).isPresent())
+                .containsExactly(tooLate);
     }
 
     @Test

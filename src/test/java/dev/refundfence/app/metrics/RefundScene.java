@@ -3,6 +3,7 @@ package dev.refundfence.app.metrics;
 import static dev.refundfence.engine.fence.Claims.RateLimiter.UNLIMITED;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.WorkflowCancels;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.core.Caller;
@@ -128,7 +129,7 @@ public final class RefundScene {
                 admissions,
                 balances,
                 outflows,
-                new Withdrawals(transactions),
+                new WorkflowCancels(new Withdrawals(transactions)),
                 client,
                 new TaskWatch(System::nanoTime));
     }

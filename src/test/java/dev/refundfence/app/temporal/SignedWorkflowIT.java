@@ -9,6 +9,7 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.Guide;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Processes;
 import dev.refundfence.services.Progress;
@@ -133,17 +134,34 @@ class SignedWorkflowIT {
     @Test
     void documented_python_signature_is_accepted() throws Exception {
         assumeTrue(Processes.findOnPath("python3").isPresent(), "there is no python3 on the PATH");
-        Files.writeString(folder.resolve("request.json"), json(withField(request, "reason", "Größe \"M\" 退貨")));
+
+        Map<?, ?> signed = signWithPython(withField(request, "reason", "Größe \"M\" 退貨"));
+
+        assertThat(run(signed).state()).isEqualTo("succeeded");
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(1_000L);
+    }
+
+    @Test
+    void fractional_amount_is_listed_in_the_inbox_only_with_a_signature() throws Exception {
+        assumeTrue(Processes.findOnPath("python3").isPresent(), "there is no python3 on the PATH");
+        RejectedRequests inbox = application.getBean(RejectedRequests.class);
+        Map<Object, Object> unsigned = withField(request, "amountMinor", 19.99 * 100);
+        assertRejected(unsigned, "body_invalid");
+        assertThat(inbox.search(key)).isEmpty();
+
+        assertRejected(signWithPython(unsigned), "body_invalid");
+
+        assertThat(inbox.search(key)).hasSize(1);
+    }
+
+    private static Map<?, ?> signWithPython(Object input) throws Exception {
+        Files.writeString(folder.resolve("request.json"), json(input));
         Files.writeString(folder.resolve("sign.py"), Guide.block("start-a-workflow", "def sign") + """
                 import os
                 print(json.dumps(sign(json.load(open("request.json", encoding="utf-8")), os.environ["SECRET"])))
                 """);
-
         String signed = new Guide(folder, Map.of("SECRET", stack.caller().secret())).run("python3 sign.py");
-
-        assertThat(run(JsonMapper.shared().readValue(signed, Map.class)).state())
-                .isEqualTo("succeeded");
-        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(1_000L);
+        return JsonMapper.shared().readValue(signed, Map.class);
     }
 
     private AbstractThrowableAssert<?, ?> assertRejected(Object input, String code) {

@@ -12,9 +12,16 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.temporal.api.enums.v1.IndexedValueType;
+import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
+import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
 import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testserver.TestServer;
@@ -24,9 +31,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +51,7 @@ class TemporalCheckTest {
                     .setChannel(server.getChannel())
                     .build());
 
-            assertThatCode(() -> new TemporalCheck(stubs, "default").prepareNamespaceOrRejectStart())
+            assertThatCode(() -> checkOf(stubs, "default").prepareNamespaceOrRejectStart())
                     .doesNotThrowAnyException();
             stubs.shutdownNow();
         }
@@ -56,7 +65,7 @@ class TemporalCheckTest {
                     .setChannel(server.getChannel())
                     .addGrpcClientInterceptor(calls)
                     .build());
-            TemporalCheck check = new TemporalCheck(stubs, "default");
+            TemporalCheck check = checkOf(stubs, "default");
             // Loads the classes, so that the two calls that are compared follow each other at once.
             assertThatThrownBy(check::describeNamespace).hasMessageContaining("NOT_FOUND");
 
@@ -78,7 +87,7 @@ class TemporalCheckTest {
                     .setChannel(server.getChannel())
                     .addGrpcClientInterceptor(new FailsFirst(failures))
                     .build());
-            TemporalCheck check = new TemporalCheck(stubs, "default");
+            TemporalCheck check = checkOf(stubs, "default");
 
             failures.add(Status.DEADLINE_EXCEEDED);
             failures.add(Status.UNAVAILABLE.withCause(new ConnectException("Connection refused")));
@@ -134,7 +143,7 @@ class TemporalCheckTest {
                 .setTarget(TemporalServer.shared().address())
                 .build());
         String namespace = newNamespace(stubs);
-        TemporalCheck check = new TemporalCheck(stubs, namespace);
+        TemporalCheck check = checkOf(stubs, namespace);
         assertThat(check.missingSearchAttributes()).isNotEmpty();
         check.restoreSearchAttributes();
         assertThat(check.missingSearchAttributes()).isEmpty();
@@ -152,12 +161,74 @@ class TemporalCheckTest {
                 .setChannelInitializer(channel -> channel.intercept(new NoOperatorService(rejection)))
                 .build());
 
-        new TemporalCheck(stubs, server.namespace()).prepareNamespaceOrRejectStart();
-        assertThatThrownBy(new TemporalCheck(stubs, newNamespace(stubs))::prepareNamespaceOrRejectStart)
+        checkOf(stubs, server.namespace()).prepareNamespaceOrRejectStart();
+        assertThatThrownBy(checkOf(stubs, newNamespace(stubs))::prepareNamespaceOrRejectStart)
                 .hasMessageContainingAll("--name RefundState --type Keyword", "--name RefundAttempt --type Int");
-        assertThatThrownBy(new TemporalCheck(stubs, "misspelt")::prepareNamespaceOrRejectStart)
+        assertThatThrownBy(checkOf(stubs, "misspelt")::prepareNamespaceOrRejectStart)
                 .hasMessageContaining("namespace create");
         stubs.shutdownNow();
+    }
+
+    /** Temporal Cloud needs the header, and a local server ignores it. */
+    @Test
+    @Tag("service")
+    void every_request_that_names_the_namespace_also_has_it_in_a_header() {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
+        Map<String, String> headers = new ConcurrentHashMap<>();
+        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(TemporalServer.shared().address())
+                .setChannelInitializer(channel -> channel.intercept(new NamespaceHeaders(headers)))
+                .build());
+        String namespace = newNamespace(stubs);
+
+        checkOf(stubs, namespace).prepareNamespaceOrRejectStart();
+        stubs.shutdownNow();
+
+        assertThat(headers)
+                .containsEntry("DescribeNamespace", namespace)
+                .containsEntry("ListSearchAttributes", namespace)
+                .containsEntry("AddSearchAttributes", namespace)
+                .containsEntry("GetSystemInfo", "null");
+    }
+
+    private record NamespaceHeaders(Map<String, String> byMethod) implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                public void start(Listener<A> listener, Metadata headers) {
+                    var header = Metadata.Key.of("temporal-namespace", Metadata.ASCII_STRING_MARSHALLER);
+                    byMethod.put(method.getBareMethodName(), String.valueOf(headers.get(header)));
+                    super.start(listener, headers);
+                }
+            };
+        }
+    }
+
+    @Test
+    @Tag("service")
+    void namespace_without_room_for_our_attributes_gets_advice_instead_of_commands() {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
+        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(TemporalServer.shared().address())
+                .build());
+        String namespace = newNamespace(stubs);
+        var unused = OperatorServiceGrpc.newBlockingStub(stubs.getRawChannel())
+                .addSearchAttributes(AddSearchAttributesRequest.newBuilder()
+                        .setNamespace(namespace)
+                        .putSearchAttributes("OrderTotal", IndexedValueType.INDEXED_VALUE_TYPE_INT)
+                        .build());
+
+        assertThatThrownBy(checkOf(stubs, namespace)::prepareNamespaceOrRejectStart)
+                .hasMessageContainingAll("has no room", "3 search attributes of type Int", "create a namespace")
+                .hasMessageNotContaining("search-attribute create");
+        stubs.shutdownNow();
+    }
+
+    static TemporalCheck checkOf(WorkflowServiceStubs stubs, String namespace) {
+        return new TemporalCheck(WorkflowClient.newInstance(
+                stubs,
+                WorkflowClientOptions.newBuilder().setNamespace(namespace).build()));
     }
 
     private record NoOperatorService(Status.Code rejection) implements ClientInterceptor {

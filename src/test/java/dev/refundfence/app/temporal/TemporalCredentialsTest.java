@@ -115,7 +115,8 @@ class TemporalCredentialsTest {
     private static void connect(WorkflowServiceStubsOptions options) {
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(options);
         try {
-            new TemporalCheck(stubs, TemporalServer.shared().namespace()).prepareNamespaceOrRejectStart();
+            TemporalCheckTest.checkOf(stubs, TemporalServer.shared().namespace())
+                    .prepareNamespaceOrRejectStart();
         } finally {
             stubs.shutdownNow();
         }

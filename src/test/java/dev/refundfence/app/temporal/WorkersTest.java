@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RequestVerifier;
+import dev.refundfence.activity.WorkflowCancels;
 import dev.refundfence.activity.WorkflowRequests;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.startup.SharedTables;
@@ -119,7 +120,7 @@ class WorkersTest {
         return new RefundActivitiesImpl(
                 new WorkflowRequests(
                         new RequestVerifier(Map.of(), false), requests, new RejectedRequests(transactions)),
-                new Withdrawals(transactions),
+                new WorkflowCancels(new Withdrawals(transactions)),
                 scene.claims,
                 scene.admissions,
                 scene.balances,

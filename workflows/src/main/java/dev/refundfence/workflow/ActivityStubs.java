@@ -54,7 +54,7 @@ final class ActivityStubs {
                 RefundActivities.class, localOptions(DATABASE_TIMEOUT).build());
     }
 
-    /** Like {@link #databaseSteps}, with a longer timeout for reading the payment from the provider. */
+    /** Returns the stub for steps that take a request. They have a longer timeout, for reading the payment from the provider. */
     static RefundActivities acceptStep() {
         return Workflow.newLocalActivityStub(
                 RefundActivities.class,

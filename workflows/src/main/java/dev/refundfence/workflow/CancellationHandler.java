@@ -3,6 +3,7 @@ package dev.refundfence.workflow;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
+import io.temporal.failure.CanceledFailure;
 import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.CompletablePromise;
 import io.temporal.workflow.Promise;
@@ -51,6 +52,31 @@ final class CancellationHandler {
     }
 
     /**
+     * Like {@link #cancelRefundIfRequested}, for a request that is not stored yet. It leaves a tombstone, so that no retry of the request is
+     * paid, and only then ends the run as Canceled. Returns only if nothing was cancelled.
+     */
+    void cancelRequestIfRequested(RefundKey key) {
+        if (!isRequested()) {
+            return;
+        }
+        switch (ActivityStubs.databaseSteps().cancelRequest(key)) {
+            case CANCELLED -> {
+                Workflow.await(Workflow::isEveryHandlerFinished);
+                throw new CanceledFailure("The request was cancelled, and nothing was paid");
+            }
+            case TOO_LATE -> replaceRun(key);
+            case TRY_LATER -> {}
+        }
+    }
+
+    /** Cancels the refund if an earlier run was cancelled, and then terminated before it could cancel the refund. */
+    void applyCancelOfTerminatedRun(RefundKey key) {
+        if (Changes.APPLY_DISCARDED_CANCEL.appliesToThisRun()) {
+            ActivityStubs.databaseSteps().applyDiscardedCancel(key);
+        }
+    }
+
+    /**
      * Caps a sleep while a cancellation is pending. The workflow must poll, because no signal arrives when cancelling becomes possible
      * again, for example after recovery mode.
      */
@@ -70,7 +96,7 @@ final class CancellationHandler {
 
     /**
      * Terminates this run and starts a new one. After a cancellation request, the Java SDK closes a run as Canceled regardless of its
-     * result. Without a new run, the caller would see a paid refund as cancelled.
+     * result (checked up to 1.42). Without a new run, the caller would see a paid refund as cancelled.
      */
     private static void replaceRun(RefundKey key) {
         Workflow.await(Workflow::isEveryHandlerFinished);

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import dev.refundfence.refund.IntakeResult;
-import dev.refundfence.workflow.contract.RefundRequest;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
@@ -36,7 +35,7 @@ public final class RefundDataConverter extends DefaultDataConverter {
     /** Reads the arguments of a workflow, an update or an activity. */
     @Override
     public Object[] fromPayloads(Optional<Payloads> arguments, Class<?>[] classes, Type[] types) {
-        if (classes.length == 1 && classes[0] == RefundRequest.class) {
+        if (classes.length == 1 && classes[0] == Input.class) {
             return new Object[] {RequestDecoder.decode(arguments.orElse(Payloads.getDefaultInstance()))};
         }
         return super.fromPayloads(arguments, classes, types);

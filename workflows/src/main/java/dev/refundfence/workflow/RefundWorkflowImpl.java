@@ -10,12 +10,14 @@ import dev.refundfence.refund.ClaimResult;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.WriteResult;
+import dev.refundfence.workflow.RequestHandler.ProviderUnavailable;
+import dev.refundfence.workflow.RequestHandler.Stored;
 import dev.refundfence.workflow.contract.RefundActivities;
-import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
-import dev.refundfence.workflow.contract.RefundWorkflow;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.StoredRefundInput;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Workflow;
@@ -31,10 +33,15 @@ import org.jspecify.annotations.Nullable;
  * <p>The database holds all state, and allows only one provider call per claim. Terminating, resetting or losing a run can therefore delay
  * a refund, but cannot pay it twice.
  */
-public final class RefundWorkflowImpl implements RefundWorkflow {
+public final class RefundWorkflowImpl implements RefundWorkflowHandlers {
     // A refund that is queued, on hold or in review has no due time, and waits for a signal. This interval is a
     // fallback in case the signal never arrives, for example because a database restore lost the refund.
     private static final Duration RECHECK_INTERVAL = Duration.ofDays(1);
+
+    // While the provider is unavailable, a request is retried after a quarter of the time that it has waited, within
+    // these limits.
+    private static final Duration MIN_REQUEST_RETRY = Duration.ofSeconds(2);
+    private static final Duration MAX_REQUEST_RETRY = Duration.ofMinutes(5);
 
     private final RefundActivities database = ActivityStubs.databaseSteps();
     private final RequestHandler requests = new RequestHandler();
@@ -44,14 +51,15 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     // True if the refund may have changed since the last claim. The run then claims again instead of sleeping or
     // completing.
     private boolean woken;
+    // False until the run's input has been stored as a refund.
+    private boolean isStored;
 
     @Override
-    public RefundResult run(RefundRequest request) {
-        return cancellation.runUninterrupted(() -> processRefund(request));
+    public RefundResult run(Input input) {
+        return cancellation.runUninterrupted(() -> processRefund(storeRequest(input)));
     }
 
-    private RefundResult processRefund(RefundRequest request) {
-        RefundKey key = requests.acceptInput(request);
+    private RefundResult processRefund(RefundKey key) {
         while (true) {
             woken = false;
             // If a cancellation came too late, this call replaces the run and does not return.
@@ -70,8 +78,44 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
                 return finish(key, refund, claim.deskUrl());
             }
             sleepUntilDueOrWoken(key, refund, claim.deskUrl());
-            continueAsNewIfHistoryIsLong(key, refund);
+            continueAsNewIfHistoryIsLong(StoredRefundInput.of(key, refund.amount(), refund.paymentId()));
         }
+    }
+
+    /** Stores the request. If its payment must be read from a provider that is unavailable, waits for as long as that lasts. */
+    private RefundKey storeRequest(Input input) {
+        long firstTry = Workflow.currentTimeMillis();
+        while (true) {
+            woken = false;
+            switch (requests.acceptInput(input)) {
+                case Stored stored -> {
+                    isStored = true;
+                    if (stored.mayHaveEarlierRun()) {
+                        cancellation.applyCancelOfTerminatedRun(stored.key());
+                    }
+                    return stored.key();
+                }
+                case ProviderUnavailable outage ->
+                    waitForProvider(outage, Duration.ofMillis(Workflow.currentTimeMillis() - firstTry));
+            }
+        }
+    }
+
+    private void waitForProvider(ProviderUnavailable outage, Duration waited) {
+        RefundKey key = outage.request().key();
+        // If the workflow was cancelled, this call usually ends the run and does not return.
+        cancellation.cancelRequestIfRequested(key);
+        boolean isCancelPending = cancellation.isRequested();
+        Duration wait = Duration.ofSeconds(
+                Math.clamp(waited.toSeconds() / 4, MIN_REQUEST_RETRY.toSeconds(), MAX_REQUEST_RETRY.toSeconds()));
+        if (!woken) {
+            Timers.sleepUnless(() -> woken, wait, display.showWaitForProvider(outage, isCancelPending));
+        }
+        if (!isCancelPending) {
+            // A cancellation may have ended the sleep.
+            cancellation.cancelRequestIfRequested(key);
+        }
+        continueAsNewIfHistoryIsLong(outage.input());
     }
 
     /** Calls the provider once, and returns the step that should record the result. */
@@ -131,20 +175,23 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         }
     }
 
-    private void continueAsNewIfHistoryIsLong(RefundKey key, RefundStatus refund) {
+    private void continueAsNewIfHistoryIsLong(Object nextInput) {
         if (Workflow.getInfo().isContinueAsNewSuggested()) {
             Workflow.await(Workflow::isEveryHandlerFinished);
             // A new run would lose the pending cancellation request.
             if (!cancellation.isRequested()) {
-                Workflow.continueAsNew(StoredRefundInput.of(key, refund.amount(), refund.paymentId()));
+                Workflow.continueAsNew(nextInput);
             }
         }
     }
 
     @Override
-    public AcceptResult accept(RefundRequest request) {
-        AcceptResult result = requests.acceptUpdate(request);
-        wake();
+    public AcceptResult accept(Input input) {
+        AcceptResult result = requests.acceptUpdate(input);
+        // A request that waits for the provider gains nothing from asking again right after the update has.
+        if (isStored || !RejectionCode.PROVIDER_UNAVAILABLE.word().equals(result.code())) {
+            wake();
+        }
         return result;
     }
 

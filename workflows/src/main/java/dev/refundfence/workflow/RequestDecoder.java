@@ -12,13 +12,11 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.google.protobuf.ByteString;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.ProviderFields;
-import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.common.converter.EncodingKeys;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
-import io.temporal.failure.ApplicationFailure;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -26,9 +24,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a caller's request. Invalid input fails the run or update with an {@code ApplicationFailure} that says which field is wrong and
- * how to fix it. Any other exception would make Temporal retry the workflow task forever, and the stuck run would block later requests with
- * the same operation key.
+ * Parses a caller's request. Never throws, because Temporal would retry the workflow task forever, and the stuck run would block later
+ * requests with the same operation key.
  *
  * <p>Error messages never include a field's value, because values may be personal data.
  */
@@ -40,40 +37,44 @@ final class RequestDecoder {
 
     private RequestDecoder() {}
 
-    static RefundRequest decode(Payloads arguments) {
+    static Input decode(Payloads arguments) {
         if (arguments.getPayloadsCount() != 1) {
-            throw invalid("input: " + EXPECTED_INPUT + ", but got " + arguments.getPayloadsCount() + " arguments");
+            return new Input.Undecodable(
+                    "input: " + EXPECTED_INPUT + ", but got " + arguments.getPayloadsCount() + " arguments", "");
         }
         Payload payload = arguments.getPayloads(0);
         String encoding = payload.getMetadataOrDefault(EncodingKeys.METADATA_ENCODING_KEY, ByteString.EMPTY)
                 .toStringUtf8();
         if (!encoding.equals(JSON_ENCODING) && !encoding.equals("binary/null")) {
-            throw invalid(
+            return new Input.Undecodable(
                     "input: the encoding is '" + OperatorText.oneLine(encoding) + "', but must be " + JSON_ENCODING
-                            + ". If your Temporal client has a payload codec, start this workflow from a client without a codec");
+                            + ". If your Temporal client has a payload codec, start this workflow from a client without a codec",
+                    "");
         }
         try {
             RefundRequest request = STRICT.readValue(payload.getData().toByteArray(), RefundRequest.class);
-            if (request == null) {
-                throw invalid("input: " + EXPECTED_INPUT);
-            }
-            return request;
-        } catch (UnrecognizedPropertyException unknown) {
+            return request == null ? new Input.Undecodable("input: " + EXPECTED_INPUT, "") : new Input.Decoded(request);
+        } catch (IOException e) {
+            return new Input.Undecodable(explain(e), payload.getData().toStringUtf8());
+        }
+    }
+
+    private static String explain(IOException error) {
+        if (error instanceof UnrecognizedPropertyException unknown) {
             String known = unknown.getKnownPropertyIds().stream()
                     .map(String::valueOf)
                     .sorted()
                     .collect(Collectors.joining(", "));
-            throw invalid(field(unknown) + ": unknown field. The fields are " + known);
-        } catch (MismatchedInputException wrongType) {
-            throw invalid(
-                    wrongType.getPath().isEmpty()
-                            ? "input: " + EXPECTED_INPUT
-                            : field(wrongType) + ": expected " + describe(wrongType.getTargetType()));
-        } catch (JsonMappingException wrongValue) {
-            throw invalid(field(wrongValue) + ": malformed, out of range or duplicated");
-        } catch (IOException notJson) {
-            throw invalid("input: not valid JSON, or a field is duplicated; " + EXPECTED_INPUT);
+            return field(unknown) + ": unknown field. The fields are " + known;
         }
+        if (error instanceof MismatchedInputException wrongType) {
+            return wrongType.getPath().isEmpty()
+                    ? "input: " + EXPECTED_INPUT
+                    : field(wrongType) + ": expected " + describe(wrongType.getTargetType());
+        }
+        return error instanceof JsonMappingException wrongValue
+                ? field(wrongValue) + ": malformed, out of range or duplicated"
+                : "input: not valid JSON, or a field is duplicated; " + EXPECTED_INPUT;
     }
 
     /** Returns the path of the invalid field, such as {@code payment.earlierRefunds.0.amountMinor}. */
@@ -101,10 +102,6 @@ final class RequestDecoder {
             return "a time such as 2026-05-28T20:26:40Z";
         }
         return type != null && List.class.isAssignableFrom(type) ? "an array" : "an object";
-    }
-
-    private static ApplicationFailure invalid(String message) {
-        return RunFailures.rejection(RejectionCode.BODY_INVALID.word(), message);
     }
 
     // By default, Jackson would read an amount of 12.5 as 12, and a key of 1.10 as a string.

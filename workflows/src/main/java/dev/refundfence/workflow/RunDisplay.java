@@ -6,6 +6,8 @@ import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundView;
 import io.temporal.common.SearchAttributeKey;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * the input, the result and the timeline. The summaries of activities and timers therefore say what was sent and what happens next.
  */
 final class RunDisplay {
+    private static final String CANCEL_PENDING = "Cancellation is pending, and will be retried before any send. ";
+
     private RefundView status = RefundView.NOT_READ_YET;
     private @Nullable RefundView statusInSearchAttributes;
     private @Nullable String lastCallOutcome;
@@ -54,12 +58,29 @@ final class RunDisplay {
 
     /** Shows that the refund is waiting. Returns the timer's summary, which says what happens next. */
     String showWait(RefundKey key, RefundStatus refund, @Nullable String deskUrl, boolean cancelPending) {
-        String next = OperatorText.oneLine(
-                (cancelPending ? "Cancellation is pending, and will be retried before any send. " : "")
-                        + describeWait(refund, deskUrl));
+        String next = OperatorText.oneLine((cancelPending ? CANCEL_PENDING : "") + describeWait(refund, deskUrl));
         status = ClientResults.toView(refund);
         Workflow.setCurrentDetails(next + "\n\n[Open this refund in the desk](" + deskUrl + ")");
         upsertSearchAttributes(key, refund);
+        return next;
+    }
+
+    /** Shows that the request is waiting for its provider, and is not stored yet. Returns the timer's summary. */
+    String showWaitForProvider(RequestHandler.ProviderUnavailable outage, boolean cancelPending) {
+        ValidRefundRequest request = outage.request();
+        String waitsFor = RejectionCode.PROVIDER_UNAVAILABLE.word();
+        String next = OperatorText.oneLine((cancelPending ? CANCEL_PENDING : "")
+                + "Waiting for the provider, and retrying automatically: " + outage.why());
+        if (statusInSearchAttributes == null) {
+            Workflow.upsertTypedSearchAttributes(
+                    RefundSearchAttributes.CALLER.valueSet(
+                            request.key().caller().value()),
+                    RefundSearchAttributes.PAYMENT_ID.valueSet(request.paymentId()),
+                    RefundSearchAttributes.WAITS_FOR.valueSet(waitsFor));
+        }
+        status = new RefundView(RefundView.NOT_READ_YET.state(), null, 0, waitsFor, outage.why(), null);
+        statusInSearchAttributes = status;
+        Workflow.setCurrentDetails(next + "\n\nThe desk's inbox lists this request. To stop it, request cancellation.");
         return next;
     }
 

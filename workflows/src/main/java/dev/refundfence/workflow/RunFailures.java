@@ -2,12 +2,15 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ClaimResult;
+import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the failures for a run that has no refund to process. Each failure is non-retryable, and its type is an error code. */
 final class RunFailures {
@@ -18,35 +21,36 @@ final class RunFailures {
     private RunFailures() {}
 
     /**
-     * Fails the run if it has a timeout or the wrong workflow ID. For example, a run with the ID {@code my-refund} would never be woken
-     * when its refund is approved, because the dispatcher signals only {@code refund/shop/RMA-5}.
+     * Returns a rejection if the run has a timeout or the wrong workflow ID. For example, a run with the ID {@code my-refund} would never be
+     * woken when its refund is approved, because the dispatcher signals only {@code refund/shop/RMA-5}.
      */
-    static void requireValidStart(RefundKey key) {
-        requireValidUpdate(key);
-        if (!Workflow.getInfo().getWorkflowId().equals(WorkflowIds.forRefund(key))) {
-            throw wrongId(key);
-        }
+    static @Nullable Rejected checkStart(RefundKey key) {
+        return Workflow.getInfo().getWorkflowId().equals(WorkflowIds.forRefund(key)) ? checkUpdate(key) : wrongId(key);
     }
 
-    /** Like {@link #requireValidStart}, but compares the workflow ID case-insensitively. {@link WorkflowIds#forRefund} explains why. */
-    static void requireValidUpdate(RefundKey key) {
+    /** Like {@link #checkStart}, but compares the workflow ID case-insensitively. {@link WorkflowIds#forRefund} explains why. */
+    static @Nullable Rejected checkUpdate(RefundKey key) {
         WorkflowInfo run = Workflow.getInfo();
         if (!run.getWorkflowId().equalsIgnoreCase(WorkflowIds.forRefund(key))) {
-            throw wrongId(key);
+            return wrongId(key);
         }
-        if (isTooShort(run.getWorkflowExecutionTimeout()) || isTooShort(run.getWorkflowRunTimeout())) {
-            throw rejection(
-                    "workflow_timeout_invalid",
-                    "workflow timeout: do not set a timeout. A refund can take weeks, and would still be paid after its workflow timed out");
-        }
+        return isTooShort(run.getWorkflowExecutionTimeout()) || isTooShort(run.getWorkflowRunTimeout())
+                ? new Rejected(
+                        RejectionCode.WORKFLOW_TIMEOUT_INVALID,
+                        "workflow timeout: do not set a timeout. A refund can take weeks, and would still be paid after its workflow timed out")
+                : null;
     }
 
     private static boolean isTooShort(Duration timeout) {
         return !timeout.isZero() && timeout.compareTo(MIN_TIMEOUT) < 0;
     }
 
-    private static ApplicationFailure wrongId(RefundKey key) {
-        return rejection("workflow_id_invalid", "workflow ID: must be " + WorkflowIds.forRefund(key));
+    private static Rejected wrongId(RefundKey key) {
+        return new Rejected(RejectionCode.WORKFLOW_ID_INVALID, "workflow ID: must be " + WorkflowIds.forRefund(key));
+    }
+
+    static ApplicationFailure rejection(Rejected rejected) {
+        return rejection(rejected.code().word(), rejected.message());
     }
 
     static ApplicationFailure rejection(String code, String message) {

@@ -31,11 +31,13 @@ class BadInputTest {
     }
 
     @Test
-    void operation_key_can_be_reused_after_unreadable_input() {
+    void operation_key_can_be_reused_after_unreadable_input() throws IOException {
         refund.start(refund.options(), new byte[] {1, 2, 3});
 
         assertFails("body_invalid", "payload codec");
         assertThat(refund.events(EVENT_TYPE_WORKFLOW_TASK_FAILED)).isEmpty();
+        assertThat(activities.calls).containsExactly("recordUndecodable");
+        refund.recordHistory("undecodable");
 
         refund.start();
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
@@ -67,9 +69,10 @@ class BadInputTest {
 
     @Test
     void rejects_request_without_operation_key() {
-        refund.start(refund.options(), Map.of("caller", "shop"));
+        refund.start(refund.options(), Map.of("caller", "shop", "paymentId", "pay-1"));
 
         assertFails("idempotency_key_invalid", "operationKey is missing");
+        assertThat(activities.calls).containsExactly("accept", "recordRejection");
     }
 
     @Test
@@ -100,6 +103,7 @@ class BadInputTest {
         refund.start(refund.options().setWorkflowRunTimeout(Duration.ofDays(30)), refund.request);
 
         assertFails("workflow_timeout_invalid", "do not set a timeout");
+        assertThat(activities.calls).containsExactly("recordRejection");
     }
 
     @Test

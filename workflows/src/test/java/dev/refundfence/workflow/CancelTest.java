@@ -156,6 +156,17 @@ class CancelTest {
         refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
     }
 
+    @Test
+    void run_that_a_caller_starts_for_a_stored_refund_first_looks_for_a_discarded_cancel() throws IOException {
+        activities.requests.add(refund.request);
+        refund.start();
+
+        refund.awaitResult();
+
+        assertThat(activities.calls).startsWith("accept", "applyDiscardedCancel", "claim");
+        refund.recordHistory("repeated-start");
+    }
+
     private void cancelInRecoveryMode() {
         activities.store(Statuses.queued());
         activities.recoveryMode = true;

@@ -10,6 +10,7 @@ import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.WriteResult;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -48,6 +49,7 @@ final class FakeActivities implements RefundActivities {
 
     volatile Duration lease = Duration.ofMinutes(1);
     volatile boolean recoveryMode;
+    volatile boolean isProviderDown;
 
     private final Map<String, Object> results = new ConcurrentHashMap<>();
     private final Map<String, Runnable> actions = new ConcurrentHashMap<>();
@@ -120,11 +122,33 @@ final class FakeActivities implements RefundActivities {
         if (RefundRequestValidator.parse(request) instanceof RefundRequestValidator.Rejected invalid) {
             return new IntakeResult.Rejected(invalid.code(), invalid.message());
         }
+        if (isProviderDown) {
+            return new IntakeResult.Rejected(RejectionCode.PROVIDER_UNAVAILABLE, "the provider is down");
+        }
         requests.add(request);
         return requests.size() == 1
                 ? new IntakeResult.Accepted(row, "key-1", Instant.EPOCH)
                 : new IntakeResult.AlreadyAccepted(row);
     }
+
+    @Override
+    public void recordRejection(RefundRequest request, IntakeResult.Rejected rejection) {}
+
+    @Override
+    public void recordUndecodable(String json, IntakeResult.Rejected rejection) {}
+
+    @Override
+    public boolean isStored(RefundKey key) {
+        return !requests.isEmpty();
+    }
+
+    @Override
+    public CancelResult cancelRequest(RefundKey key) {
+        return cancel(key);
+    }
+
+    @Override
+    public void applyDiscardedCancel(RefundKey key) {}
 
     @Override
     public CancelResult cancel(RefundKey key) {

@@ -2,8 +2,6 @@ package dev.refundfence.workflow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import dev.refundfence.core.EarlierRefund;
@@ -12,7 +10,6 @@ import dev.refundfence.workflow.contract.RefundRequest;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.common.converter.DefaultDataConverter;
-import io.temporal.failure.ApplicationFailure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +48,7 @@ class RequestDecoderTest {
         assertThat(RequestDecoder.decode(DefaultDataConverter.STANDARD_INSTANCE
                         .toPayloads(request)
                         .orElseThrow()))
-                .isEqualTo(request);
+                .isEqualTo(new Input.Decoded(request));
     }
 
     @ParameterizedTest
@@ -126,20 +123,12 @@ class RequestDecoderTest {
             byte[] damaged = valid.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
 
-            Throwable thrown = catchThrowable(() -> RequestDecoder.decode(arguments("json/plain", damaged)));
-
-            if (thrown != null) {
-                assertThat(thrown).isInstanceOf(ApplicationFailure.class);
-            }
+            assertThat(RequestDecoder.decode(arguments("json/plain", damaged))).isNotNull();
         }
     }
 
     private static String rejection(String encoding, byte[] data) {
-        var failure = assertThrows(ApplicationFailure.class, () -> RequestDecoder.decode(arguments(encoding, data)));
-        assertThat(failure.getType()).isEqualTo("body_invalid");
-        // The failure must have no cause, because Jackson's exceptions quote the input.
-        assertThat(failure).hasNoCause();
-        return failure.getOriginalMessage();
+        return ((Input.Undecodable) RequestDecoder.decode(arguments(encoding, data))).problem();
     }
 
     private static Payloads arguments(String encoding, byte[] data) {

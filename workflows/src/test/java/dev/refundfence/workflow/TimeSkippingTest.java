@@ -47,6 +47,17 @@ class TimeSkippingTest {
     }
 
     @Test
+    void request_asks_a_provider_that_stays_down_only_every_five_minutes() {
+        activities.isProviderDown = true;
+        refund.start();
+        refund.awaitSleep();
+
+        temporal.sleep(Duration.ofHours(2));
+
+        assertThat(activities.calls).filteredOn("accept"::equals).hasSizeBetween(40, 55);
+    }
+
+    @Test
     void cancellation_is_retried_after_recovery_mode_ends() {
         activities.store(Statuses.inReview());
         activities.recoveryMode = true;

@@ -5,6 +5,7 @@ import dev.refundfence.client.RefundClient;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
+import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ final class RefundClients {
                     .setNamespace(Objects.requireNonNullElse(
                             settings.temporal().namespace(), own.getOptions().getNamespace()))
                     .build();
-            WorkflowClient temporal = WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options);
+            WorkflowClient temporal = WorkflowClient.newInstance(connectionOf(own, options, application), options);
             var client = new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
             // Check in the background and only log the result, because the application must be able to start before
             // Refund Fence or Temporal.
@@ -99,6 +100,25 @@ final class RefundClients {
             check.setDaemon(true);
             check.start();
             return client;
+        }
+
+        // A client's stubs overwrite the header temporal-namespace with that client's namespace, and Temporal Cloud
+        // routes requests by this header. The bean is the same connection without the header.
+        private static WorkflowServiceStubs connectionOf(
+                WorkflowClient own, WorkflowClientOptions options, ApplicationContext application) {
+            WorkflowServiceStubs stubs = own.getWorkflowServiceStubs();
+            if (options.getNamespace().equals(own.getOptions().getNamespace())) {
+                return stubs;
+            }
+            return application.getBeanProvider(WorkflowServiceStubs.class).stream()
+                    .filter(bean -> bean.getRawChannel().equals(stubs.getRawChannel()))
+                    .findFirst()
+                    .orElseGet(() -> {
+                        LOG.warn(
+                                "Expose the WorkflowServiceStubs of your WorkflowClient as a bean. Otherwise Temporal Cloud"
+                                        + " may reject requests to refund-fence.temporal.namespace.");
+                        return stubs;
+                    });
         }
     }
 }

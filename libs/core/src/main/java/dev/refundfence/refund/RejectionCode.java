@@ -11,6 +11,10 @@ public enum RejectionCode implements LowerCaseEnum {
     IDEMPOTENCY_KEY_INVALID,
     /** A field of the request is malformed. */
     BODY_INVALID,
+    /** The request's workflow was started with an ID that does not match its caller and operation key. */
+    WORKFLOW_ID_INVALID,
+    /** The request's workflow was started with a timeout. */
+    WORKFLOW_TIMEOUT_INVALID,
     /** The request came through Temporal without a signature. */
     SIGNATURE_MISSING,
     /** The signature does not match the request for any of the caller's secrets. */

@@ -74,6 +74,11 @@ public record ValidRefundRequest(
                 key, paymentId, new Money(minor, amount.currency()), extras, payment, true, seenRefundableMinor);
     }
 
+    /** Returns text such as {@code 30.00 EUR} or {@code the remaining balance}. */
+    public String describeAmount() {
+        return all ? "the remaining balance" : amount.toString();
+    }
+
     /** Whether the request specifies a seen balance that differs from {@code refundableMinor}. */
     public boolean seenBalanceDiffersFrom(long refundableMinor) {
         return seenRefundableMinor != null && seenRefundableMinor != refundableMinor;

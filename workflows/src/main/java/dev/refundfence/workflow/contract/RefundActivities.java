@@ -26,6 +26,26 @@ public interface RefundActivities {
     @ActivityMethod(name = "accept")
     IntakeResult accept(RefundRequest request);
 
+    /** Lists a request that the workflow has rejected in the inbox, if its caller is authenticated and its key is known. */
+    @ActivityMethod(name = "recordRejection")
+    void recordRejection(RefundRequest request, IntakeResult.Rejected rejection);
+
+    /** Like {@link #recordRejection}, for input that is not a request. {@code json} may be any text. */
+    @ActivityMethod(name = "recordUndecodable")
+    void recordUndecodable(String json, IntakeResult.Rejected rejection);
+
+    /** Whether a refund has this key. */
+    @ActivityMethod(name = "isStored")
+    boolean isStored(RefundKey key);
+
+    /** Like {@link #cancel}, for a request that waits for its provider. If no refund has the key, leaves a tombstone. */
+    @ActivityMethod(name = "cancelRequest")
+    CancelResult cancelRequest(RefundKey key);
+
+    /** Cancels the refund if an earlier run was cancelled, and then terminated before it could cancel the refund. */
+    @ActivityMethod(name = "applyDiscardedCancel")
+    void applyDiscardedCancel(RefundKey key);
+
     /** Cancels the refund if it is certain that nothing was paid, and records the cancellation in the audit log. */
     @ActivityMethod(name = "cancel")
     CancelResult cancel(RefundKey key);

@@ -3,6 +3,7 @@ package dev.refundfence.workflow.contract;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ValidRefundRequest;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
+import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowOptions;
@@ -32,8 +33,7 @@ public final class RefundStarts {
     public static WorkflowOptions options(ValidRefundRequest request) {
         return options(request.key()).toBuilder()
                 .setPriority(request.extras().bulk() ? BULK_PRIORITY : null)
-                .setStaticSummary("Refund " + (request.all() ? "the remaining balance" : request.amount()) + " for "
-                        + request.paymentId())
+                .setStaticSummary("Refund " + request.describeAmount() + " for " + request.paymentId())
                 .setTypedSearchAttributes(SearchAttributes.newBuilder()
                         .set(
                                 RefundSearchAttributes.CALLER,
@@ -59,25 +59,38 @@ public final class RefundStarts {
         var unused = stub(client, options(stored)).signalWithStart("wake", new Object[0], new Object[] {input(stored)});
     }
 
-    /**
-     * Starts the refund's run, or wakes it if it is already open. Uses Temporal's eager start, so an idle worker of {@code client} receives
-     * the first workflow task without polling.
-     */
-    public static void startEagerlyOrWake(WorkflowClient client, ValidRefundRequest stored) {
-        if (!start(client, stored, true)) {
-            wakeOrStart(client, stored);
+    /** Like {@link #wakeOrStart}, but does nothing and returns false if the refund's newest run has closed. */
+    public static boolean wakeOrStartFirstRun(WorkflowClient client, ValidRefundRequest stored) {
+        try {
+            var unused = stub(client, firstRunOptions(stored).build())
+                    .signalWithStart("wake", new Object[0], new Object[] {input(stored)});
+            return true;
+        } catch (WorkflowExecutionAlreadyStarted closed) {
+            return false;
         }
+    }
+
+    /**
+     * Starts a run if the refund has never had one, and returns whether it did. Uses Temporal's eager start, so an idle worker of
+     * {@code client} receives the first workflow task without polling.
+     */
+    public static boolean startFirstRunEagerly(WorkflowClient client, ValidRefundRequest stored) {
+        return start(client, stored, firstRunOptions(stored).setDisableEagerExecution(false));
     }
 
     /** Starts a run if none is open, and returns whether it did. Adds nothing to an open run's history. */
     public static boolean startIfMissing(WorkflowClient client, ValidRefundRequest stored) {
-        return start(client, stored, false);
+        return start(client, stored, options(stored).toBuilder().setDisableEagerExecution(true));
     }
 
-    private static boolean start(WorkflowClient client, ValidRefundRequest stored, boolean eagerly) {
-        WorkflowOptions options = WorkflowOptions.newBuilder(options(stored))
-                .setDisableEagerExecution(!eagerly)
-                .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
+    private static WorkflowOptions.Builder firstRunOptions(ValidRefundRequest stored) {
+        return options(stored).toBuilder()
+                .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE);
+    }
+
+    private static boolean start(WorkflowClient client, ValidRefundRequest stored, WorkflowOptions.Builder builder) {
+        WorkflowOptions options = builder.setWorkflowIdConflictPolicy(
+                        WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
                 .build();
         try {
             var unused = stub(client, options).start(input(stored));

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of the {@code status} query: the refund as its workflow last read it from the database.
  *
- * @param state the refund's state; {@code unknown} until the run has read the refund
+ * @param state the refund's state; {@code unknown} until the request is stored and the run has read the refund
  * @param nextAction {@code send}, or {@code reconcile} for a lookup at the provider; null in a final state
  * @param attempt the number of times that the refund has been claimed for a provider call
  * @param waitsFor what the refund is waiting for (see {@link RefundSearchAttributes#WAITS_FOR}); null in a final state

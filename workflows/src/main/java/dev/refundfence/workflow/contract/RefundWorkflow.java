@@ -19,7 +19,7 @@ public interface RefundWorkflow {
 
     /**
      * Stores the request, processes the refund and returns its final outcome. Repeating the request for a finished refund returns the
-     * stored outcome.
+     * stored outcome. If the payment must be read from a provider that is unavailable, the run waits until that succeeds.
      *
      * <p>If the request is rejected without being stored, the run fails with an {@code ApplicationFailure}. The failure's type is the error
      * code, and its message says which field is wrong and how to fix it.
@@ -31,6 +31,9 @@ public interface RefundWorkflow {
      * Stores the request and returns without waiting for the refund's outcome. This update is optional, and is meant for update-with-start.
      * Unlike a plain start, it checks the database even if a run is already open, so it detects a key that was reused with a different
      * amount.
+     *
+     * <p>If the provider is unavailable, the update returns {@code provider_unavailable} at once. The run still waits for the provider and
+     * then makes the refund, unless you cancel it.
      *
      * <p>Use a new update ID for each call. For a repeated ID, Temporal returns the recorded result.
      */

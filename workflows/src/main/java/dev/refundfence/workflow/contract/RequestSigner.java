@@ -55,6 +55,13 @@ public final class RequestSigner {
                 String.valueOf(request.signature()).getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Whether the JSON was signed with this secret, exactly as it arrived. */
+    public boolean hasSigned(RawRequest request) {
+        return MessageDigest.isEqual(
+                hmac("refund", json(request.signedFields())).getBytes(StandardCharsets.UTF_8),
+                String.valueOf(request.text("signature")).getBytes(StandardCharsets.UTF_8));
+    }
+
     private String signatureOf(RefundRequest request) {
         return hmac("refund", json(JSON.convertValue(request.withSignature(null), Map.class)));
     }

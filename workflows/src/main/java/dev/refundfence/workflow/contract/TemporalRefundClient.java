@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * immediately if Temporal rejects the call (unknown namespace, no permission). Every request reaches the database, so repeating a request
  * stores a refund again if a database restore lost it.
  *
+ * <p>After {@link Acceptance.Deferred} with the code {@code provider_unavailable}, the workflow keeps retrying the request. If you no longer
+ * want that refund, {@linkplain #cancel cancel} its key.
+ *
  * <p>Thread-safe. Uses the connection and interceptors of the given Temporal client. It does not use that client's data converter, because
  * the refund workers do not have your payload codec.
  */

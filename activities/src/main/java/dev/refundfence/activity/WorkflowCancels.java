@@ -1,0 +1,48 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.refund.CancellationResult;
+import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
+import java.util.function.Supplier;
+
+/** Carries out a cancellation that was requested in Temporal. Each method is idempotent. Thread-safe. */
+public record WorkflowCancels(Withdrawals withdrawals) {
+
+    /** Cancels a stored refund. */
+    public CancelResult cancelRefund(RefundKey key) {
+        return resultOf(() -> withdrawals.cancelFromWorkflow(key));
+    }
+
+    /** Leaves a tombstone for an authenticated request that is not stored. If it has been stored meanwhile, cancels its refund. */
+    public CancelResult cancelRequest(RefundKey key) {
+        return resultOf(() -> {
+            CancellationResult stored = withdrawals.cancelFromWorkflow(key);
+            if (!(stored instanceof CancellationResult.NotFound)) {
+                return stored;
+            }
+            // The dismissal is for the audit log. It does nothing if the inbox had no room for the request.
+            withdrawals.dismissRejected(key, Cancellations.TEMPORAL_USER, "The workflow was cancelled");
+            return withdrawals.cancel(key);
+        });
+    }
+
+    private static CancelResult resultOf(Supplier<CancellationResult> cancel) {
+        try {
+            return switch (cancel.get()) {
+                case CancellationResult.AlreadySent _, CancellationResult.Closed _ -> CancelResult.TOO_LATE;
+                case CancellationResult.InProgress _ -> CancelResult.TRY_LATER;
+                case CancellationResult.Cancelled _, CancellationResult.CancelledBeforeRequest _ ->
+                    CancelResult.CANCELLED;
+                // A database restore may have lost a refund that was paid, so do not report it as cancelled.
+                case CancellationResult.NotFound _ -> CancelResult.TOO_LATE;
+            };
+        } catch (RecoveryModeException inRecoveryMode) {
+            // Return instead of letting Temporal retry, so that the workflow can continue its lookups during
+            // recovery mode.
+            return CancelResult.TRY_LATER;
+        }
+    }
+}
