@@ -100,12 +100,13 @@ groups:
           summary: 'Refunds are waiting for a top-up of at least {{ $value | printf "%.2f" }} {{ $labels.currency }} at {{ $labels.provider }}'
           runbook: docs/how-to/runbook.md#refundbalancelow
 
+      # One alert for each kind, so that a refund that a dispute holds for weeks cannot hide one that has just failed.
       - alert: RefundReviewsWaiting
-        expr: sum(max by (reason) (refund_review_open{reason!="insufficient_balance"})) > 0
+        expr: max by (kind) (refund_inbox_items) > 0
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} reviews, cases and proposals are waiting for an operator"
+          summary: "{{ $value }} items of the kind {{ $labels.kind }} are waiting in the inbox"
           runbook: docs/how-to/runbook.md#refundreviewswaiting
 
       - alert: RefundApprovalsWaiting

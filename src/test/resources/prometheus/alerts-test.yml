@@ -17,6 +17,7 @@ tests:
       - {series: 'refund_provider_paused{instance="a",provider="ledger"}', values: '1x600'}
       - {series: 'refund_review_open{instance="a",reason="outcome_unknown"}', values: '2x600'}
       - {series: 'refund_review_open{instance="b",reason="outcome_unknown"}', values: '2x600'}
+      - {series: 'refund_inbox_items{instance="a",kind="outcome_unknown"}', values: '2x600'}
       - {series: 'refund_review_open{instance="a",reason="succeeded_after_failed"}', values: '1x600'}
       - {series: 'refund_review_open{instance="a",reason="report_unconfirmed"}', values: '0x560 1x40'}
       - {series: 'refund_review_open{instance="a",reason="not_paid_after_all"}', values: '0x560 1x40'}
@@ -88,6 +89,16 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="RefundWaitsForSeller"})', eval_time: 5m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="RefundWaitsForSeller",severity="ticket"})', eval_time: 15m, exp_samples: [{labels: '{}', value: 1}]}
+
+  # A dispute holds a refund all the time. A refund that fails at minute 90 still gets its own alert an hour later.
+  - interval: 1m
+    input_series:
+      - {series: 'refund_inbox_items{instance="a",kind="held_disputed"}', values: '1x200'}
+      - {series: 'refund_inbox_items{instance="a",kind="unpaid"}', values: '0x89 1x110'}
+      - {series: 'refund_inbox_items{instance="b",kind="unpaid"}', values: '0x89 1x110'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertstate="firing",kind="unpaid"})', eval_time: 140m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertstate="firing",kind="unpaid"})', eval_time: 155m, exp_samples: [{labels: '{}', value: 1}]}
 
   # Recovery mode is on while no refund waits.
   - interval: 15s

@@ -31,6 +31,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.read_requests TO ${accounts}
 GRANT SELECT, INSERT, UPDATE (accepted), DELETE ON `${schema}`.cases TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (waived) ON `${schema}`.operation_keys TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.rejected_requests TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.conflicting_requests TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};

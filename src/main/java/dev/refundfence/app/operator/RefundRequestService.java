@@ -4,6 +4,7 @@ import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -23,6 +24,11 @@ public final class RefundRequestService {
 
     RefundRequestService(RefundRequests requests) {
         this.requests = requests;
+    }
+
+    /** A copy for a refund that takes the place of this inbox item. */
+    public RefundRequestService madeFrom(UnpaidItem item) {
+        return new RefundRequestService(requests.madeFrom(item));
     }
 
     /**

@@ -102,6 +102,7 @@ class MetricNamesTest {
                         () -> false,
                         REGISTRY)
                 .refresh();
+        new InboxGauge(Map::of, REGISTRY).refresh();
         var health = new DefaultHealthContributorRegistry();
         health.registerContributor(
                 "settings", (HealthIndicator) () -> Health.up().build());

@@ -307,7 +307,7 @@ final class Checker {
         for (Request request : truth.requests(any -> any.acceptedAt > 0 && any.heard == Heard.ACCEPTED)) {
             require(
                     request,
-                    inbox.get().stream().anyMatch(entry -> entry.payment() == request.payment()),
+                    withoutFailures(inbox).get().stream().anyMatch(entry -> entry.payment() == request.payment()),
                     "a refund is open, and neither a worker nor a person has it");
         }
     }
@@ -324,7 +324,14 @@ final class Checker {
         truth.requests.stream()
                 .map(request -> request.item)
                 .distinct()
-                .forEach(item -> requireNotOverpaid(item, inbox));
+                .forEach(item -> requireNotOverpaid(item, withoutFailures(inbox)));
+    }
+
+    /** Every failed refund is in the inbox. That tells nobody that another refund is stuck, or was paid twice. */
+    private static Supplier<List<Case>> withoutFailures(Supplier<List<Case>> inbox) {
+        return () -> inbox.get().stream()
+                .filter(entry -> !entry.reason().matches("unpaid|balance_changed"))
+                .toList();
     }
 
     /** The shop has declared that its old system paid this key, but so vaguely that the product has recorded that refund twice. */

@@ -229,8 +229,7 @@ final class Desk {
     /** The inbox without unpaid refunds and holds, which say of no sum that it is in doubt. */
     List<Case> cases() {
         return inbox().stream()
-                .filter(item -> WaitsFor.followUps().stream()
-                                .noneMatch(wait -> wait.word().equals(item.reason()))
+                .filter(item -> !Reviews.OpenReview.FOLLOW_UPS.contains(item.reason())
                         && !item.reason().startsWith(WaitsFor.Held.PREFIX))
                 .toList();
     }

@@ -2,9 +2,8 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 
-import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.intake.UnpaidItems;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.refund.RefundState;
 import java.util.Collection;
@@ -21,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives the key for retrying a line whose original key is used up. For example, if {@code ticket-7} fails, the retry uses
  * {@code ticket-7:again}. The successor depends only on the original key, so every file that contains the line derives the same successor,
- * and it is paid only once. Stored keys depend on this rule, so it must never change.
+ * and it is paid only once.
  */
 final class SuccessorKeys {
-
-    private static final String SUFFIX = ":again";
 
     private SuccessorKeys() {}
 
@@ -54,7 +51,7 @@ final class SuccessorKeys {
     }
 
     static String after(String key) {
-        return OperationKey.isValid(key + SUFFIX) ? key + SUFFIX : Sha256.hex(key) + SUFFIX;
+        return UnpaidItems.successorOf(key);
     }
 
     /** Whether the refund has failed, has come back, was rejected or was cancelled with its batch. A withdrawn one has no successor. */

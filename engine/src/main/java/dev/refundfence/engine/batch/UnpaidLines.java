@@ -97,9 +97,14 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
         });
     }
 
-    /** A line of 45.00 is not paid by 4.50 under its key. A refund that has come back counts, because it has its own item in the inbox. */
+    /**
+     * A line of 45.00 is not paid by 4.50 under its key. A refund that has its own item in the inbox counts, such as one that has come
+     * back, or the shop's failed refund under the line's key.
+     */
     private static boolean isPaidBy(@Nullable RefundJobsRecord refund, CheckedLine line) {
-        if (refund == null || refund.getState() == RefundState.FAILED || refund.getState() == RefundState.CANCELLED) {
+        if (refund == null
+                || (refund.getState() == RefundState.FAILED && refund.getWaitsFor() == null)
+                || refund.getState() == RefundState.CANCELLED) {
             return false;
         }
         return line.verdict() == LineVerdict.KNOWN

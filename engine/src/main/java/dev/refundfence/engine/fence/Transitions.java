@@ -66,6 +66,9 @@ public final class Transitions {
             Waits.setWaitingForProvider(row);
         }
         setStateAndDependentColumns(row, transition.to(), row.getCreatedAt());
+        if (transition.to().isClosed()) {
+            Waits.set(row, followUp(row, transition), row.getCreatedAt());
+        }
         row.setRejected(cause == TransitionCause.REJECTED);
         row.setEndedUnpaid(cause == TransitionCause.CANCELLED);
         row.setId(sql.insertInto(REFUND_JOBS)
@@ -101,7 +104,7 @@ public final class Transitions {
         }
         setStateAndDependentColumns(refund.row, to, refund.now());
         if (to.isClosed()) {
-            Waits.set(refund.row, followUp(refund, transition.from(), cause), refund.now());
+            Waits.set(refund.row, followUp(refund.row, transition), refund.now());
         }
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRejected())) {
             refund.row.setEndedUnpaid(true);
@@ -125,29 +128,27 @@ public final class Transitions {
     }
 
     /**
-     * Returns why a refund that has just finished stays in the operators' inbox, or null if it does not.
-     *
-     * <p>For example, support requests 30.00 at the desk, and the provider declines the refund an hour later. Operators need no reminder of
-     * their own rejection or decision. Other requesters follow up on their refunds themselves.
+     * Returns why a refund that has just finished stays in the operators' inbox, or null if it does not. A customer who is owed money and
+     * was not paid is in the inbox, whoever requested the refund.
      */
-    private static @Nullable WaitsFor followUp(LockedRefund refund, @Nullable RefundState from, TransitionCause cause) {
-        String code = refund.row.getFailureCode();
-        if (refund.state() == RefundState.RETURNED) {
-            return WaitsFor.Simple.RETURNED;
-        }
-        // If a refund that was reported as paid fails after all, only the shop is notified. The refund's batch may have
-        // finished long ago.
-        if (cause == TransitionCause.CONFIRM_NOTHING_MOVED
-                && from != RefundState.MANUAL_REVIEW
-                && !(PaymentTables.requester(refund.row) instanceof Requester.Shop)) {
-            return WaitsFor.Simple.UNPAID;
-        }
-        boolean mustTellOperators = cause == TransitionCause.FAILED
-                || (cause == TransitionCause.CANCELLED
-                        && !ProposalStatus.REJECTED.word().equals(code));
-        return mustTellOperators && PaymentTables.requester(refund.row) instanceof Requester.Operator
-                ? WaitsFor.Simple.UNPAID
-                : null;
+    private static @Nullable WaitsFor followUp(RefundJobsRecord row, RefundTransitions.Row transition) {
+        Requester requester = PaymentTables.requester(row);
+        boolean wasOpen = transition.from() != null && !transition.from().isClosed();
+        return switch (transition.to()) {
+            case RETURNED -> WaitsFor.Simple.RETURNED;
+            // A requester with its own list no longer watches a refund that was reported as paid.
+            case FAILED -> requester.listsOwnFailures() && wasOpen ? null : WaitsFor.Simple.UNPAID;
+            // An approver who rejects a refund needs no reminder, unless that refund has taken the place of an item.
+            case CANCELLED -> {
+                boolean isRejected = ProposalStatus.REJECTED.word().equals(row.getFailureCode());
+                yield requester instanceof Requester.Operator
+                                && wasOpen
+                                && (!isRejected || row.getMadeFromKey() != null)
+                        ? WaitsFor.Simple.UNPAID
+                        : null;
+            }
+            case READY, RUNNING, MANUAL_REVIEW, SUCCEEDED, PAID_ANOTHER_WAY -> null;
+        };
     }
 
     private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {

@@ -11,6 +11,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.refund.CancellationResult;
 import dev.refundfence.refund.CancellationResult.AlreadySent;
 import dev.refundfence.refund.CancellationResult.Cancelled;
@@ -78,14 +79,11 @@ public final class Cancellations {
     public boolean dismissRejected(RefundKey key, String operator, String reason) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
-            RejectedRequests.RejectedRequest request = RejectedRequests.find(sql, key);
-            if (request == null || !OperationKeys.tryToTake(sql, key)) {
-                return TransactionResult.rollBack(false);
-            }
-            var target =
-                    new ActionTarget(request.caller(), request.operationKey(), request.paymentId(), request.amount());
-            OperatorActions.record(sql, new Action(operator, Kind.DISMISS_REQUEST, target, request.code(), reason));
-            return TransactionResult.commit(true);
+            RejectedRequests.RejectedRequest request =
+                    RejectedRequests.find(sql, key.caller(), new UnpaidItem.OfKey(key.operationKey()));
+            return request != null && RejectedRequests.tryToDismiss(sql, request, operator, reason)
+                    ? TransactionResult.commit(true)
+                    : TransactionResult.rollBack(false);
         });
     }
 

@@ -21,6 +21,7 @@ import dev.refundfence.engine.intake.rules.AcceptanceRules.ProvisionalDeductions
 import dev.refundfence.engine.intake.rules.ApprovalRules;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.Accepted;
@@ -71,7 +72,12 @@ public final class RefundIntake {
         this(
                 transactions,
                 new RefundWriter(
-                        contracts, limits, new ApprovalRules(approvalAbove), singleOperatorLimits, workflowStart));
+                        contracts,
+                        limits,
+                        new ApprovalRules(approvalAbove),
+                        singleOperatorLimits,
+                        workflowStart,
+                        null));
     }
 
     private RefundIntake(Transactions transactions, RefundWriter writer) {
@@ -92,11 +98,20 @@ public final class RefundIntake {
     }
 
     /**
+     * A copy for an operator's refund that takes the place of this inbox item ({@link UnpaidItems}). It rejects a new refund if the item has
+     * left the inbox.
+     */
+    public RefundIntake madeFrom(UnpaidItem item) {
+        return new RefundIntake(transactions, writer.with(item));
+    }
+
+    /**
      * Stores the refund, or returns the result that is already stored under its key. Idempotent, even after a
      * {@link CommitUnknownException}.
      *
      * <ul>
      *   <li>An invalid request is rejected and not stored.
+     *   <li>A request whose key belongs to a different refund is listed in the inbox ({@link RejectedRequests}).
      *   <li>A refund of a disputed payment is accepted and put on hold.
      *   <li>A request that exceeds the refundable balance is stored as a failed refund that reserves nothing. The exception is an amount
      *       that would fit without the deductions that await an approval or the provider's confirmation. That request is not stored, and
@@ -115,7 +130,7 @@ public final class RefundIntake {
      * it is within the {@link SingleOperatorLimits}.
      */
     public IntakeResult accept(ValidRefundRequest request, Requester requester) {
-        return logResult(request, storeOrReplay(request, requester));
+        return recordResult(request, storeOrReplay(request, requester));
     }
 
     /** Rejects a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
@@ -132,7 +147,7 @@ public final class RefundIntake {
                             Objects.requireNonNull(Jobs.find(sql, request.key())), "specifies a different seller")
                     : stored;
         });
-        return logResult(request, result);
+        return recordResult(request, result);
     }
 
     /**
@@ -153,10 +168,16 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private IntakeResult logResult(ValidRefundRequest request, IntakeResult result) {
+    private IntakeResult recordResult(ValidRefundRequest request, IntakeResult result) {
         if (result instanceof Conflict conflict) {
-            // The caller has reused a key, and may ignore our response. The log lets operators find that bug.
+            // The caller has reused a key, and may ignore our response. The customer may then never be paid.
             LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
+            transactions.write(sql -> ConflictingRequests.record(
+                    sql,
+                    request.key(),
+                    request.paymentId(),
+                    request.all() ? null : request.amount(),
+                    conflict.message()));
         }
         if (result instanceof Rejected rejected && rejected.code() == RejectionCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} was rejected", request.key(), request.amount());
@@ -396,7 +417,7 @@ public final class RefundIntake {
     }
 
     /**
-     * Validates and stores one request. A result that says "roll back" has written nothing, unless it is a rejection for the daily limit.
+     * Validates and stores one request. A result that says "roll back" may have written rows.
      *
      * @param payment null if it is not registered
      */

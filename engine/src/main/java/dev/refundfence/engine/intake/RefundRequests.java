@@ -3,6 +3,7 @@ package dev.refundfence.engine.intake;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.RejectionCode;
@@ -23,6 +24,11 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
     /** See {@link RefundIntake#alwaysRequiringApproval}. */
     public RefundRequests alwaysRequiringApproval() {
         return new RefundRequests(intake.alwaysRequiringApproval(), payments, registrations);
+    }
+
+    /** See {@link RefundIntake#madeFrom}. */
+    public RefundRequests madeFrom(UnpaidItem item) {
+        return new RefundRequests(intake.madeFrom(item), payments, registrations);
     }
 
     /**

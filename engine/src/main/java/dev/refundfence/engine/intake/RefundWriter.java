@@ -24,6 +24,7 @@ import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.Accepted;
@@ -46,24 +47,31 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Writes what {@link AcceptanceRules} decided, for every requester. Each method takes the operation key first, so a retry or an earlier
  * cancellation overrides the decision.
+ *
+ * @param madeFrom the inbox item from which an operator makes the refund; null if there is none
  */
 record RefundWriter(
         Function<String, @Nullable ProviderContract> contracts,
         DailyLimits limits,
         ApprovalRules approvals,
         SingleOperatorLimits singleOperatorLimits,
-        WorkflowStart workflowStart) {
+        WorkflowStart workflowStart,
+        @Nullable UnpaidItem madeFrom) {
 
     RefundWriter with(WorkflowStart other) {
-        return new RefundWriter(contracts, limits, approvals, singleOperatorLimits, other);
+        return new RefundWriter(contracts, limits, approvals, singleOperatorLimits, other, madeFrom);
     }
 
     RefundWriter with(SingleOperatorLimits other) {
-        return new RefundWriter(contracts, limits, approvals, other, workflowStart);
+        return new RefundWriter(contracts, limits, approvals, other, workflowStart, madeFrom);
+    }
+
+    RefundWriter with(UnpaidItem item) {
+        return new RefundWriter(contracts, limits, approvals, singleOperatorLimits, workflowStart, item);
     }
 
     /**
-     * Stores the refund and reserves its amount. After a rejection for the daily limit, the transaction must be rolled back.
+     * Stores the refund and reserves its amount. After a rejection, the transaction must be rolled back.
      *
      * @param seenMinor the external money that the requester has seen; not computed for a retry
      */
@@ -74,6 +82,14 @@ record RefundWriter(
         if (!OperationKeys.tryToTake(payment.sql, request.key())) {
             return resultForTakenKey(payment, row, request);
         }
+
+        if (madeFrom != null && requester instanceof Requester.Operator(String name)) {
+            if (!UnpaidItems.tryToClose(payment, madeFrom, row, name)) {
+                return TransactionResult.rollBack(RejectionMessages.itemHasLeftInbox());
+            }
+            row.setMadeFromKey(madeFrom.key().value());
+        }
+        UnpaidItems.closePredecessors(payment, row);
 
         row.setSeenMinor(seenMinor.getAsLong());
         if (row.getAmountMinor() > StoredPayment.of(payment.row()).refundableMinor()) {

@@ -1,32 +1,49 @@
 package dev.refundfence.engine.intake;
 
+import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REJECTED_REQUESTS;
 
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions.Action;
+import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RejectedRequestsRecord;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record;
 import org.jooq.Record2;
+import org.jooq.Result;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * Records refund requests that were rejected without storing a refund, because the customers may still be owed the money.
  *
  * <p>A request stays listed until a refund or a tombstone takes its key ({@link OperationKeys}). The queries check for that, so accepting a
- * refund never touches this table. Lists include only the {@link VisibleCallers}.
+ * refund never touches this table. The lists also have the {@link ConflictingRequests}, and include only the {@link VisibleCallers}.
  *
  * <p>Two limits protect the table from a flood of requests, and the oldest requests are the ones kept. For example, a loop that retries one
  * payment under new keys fills only 25 rows. Likewise, 10,000 requests for unknown payments do not crowd out a request with the wrong
@@ -54,6 +71,9 @@ public final class RejectedRequests {
     /** The maximum number of requests that a list or a search returns. */
     public static final int PAGE_SIZE = 100;
 
+    /** The code of a request whose key belongs to a different refund. */
+    public static final String CONFLICT = "operation_key_conflict";
+
     private static final Logger LOG = LoggerFactory.getLogger(RejectedRequests.class);
     private static final Pattern ORDER_NUMBER = Pattern.compile("#?(\\d+)");
     private static final Rejected KEY_CANCELLED = new Rejected(
@@ -64,8 +84,30 @@ public final class RejectedRequests {
             .CALLER
             .eq(REJECTED_REQUESTS.CALLER)
             .and(OPERATION_KEYS.OPERATION_KEY.eq(REJECTED_REQUESTS.OPERATION_KEY));
-    private static final Table<?> WITH_KEYS =
-            REJECTED_REQUESTS.leftJoin(OPERATION_KEYS).on(HAS_SAME_KEY);
+
+    /** The listed requests of both tables. It has the first table's name, so that the columns of {@code REJECTED_REQUESTS} select from it. */
+    private static final Table<?> LISTED = DSL.select(REJECTED_REQUESTS.fields())
+            .select(DSL.inline("").as(CONFLICTING_REQUESTS.REQUEST_HASH.getName()))
+            .from(REJECTED_REQUESTS.leftJoin(OPERATION_KEYS).on(HAS_SAME_KEY))
+            .where(OPERATION_KEYS.OPERATION_KEY.isNull())
+            .unionAll(DSL.select(List.of(
+                            CONFLICTING_REQUESTS.CALLER,
+                            CONFLICTING_REQUESTS.OPERATION_KEY,
+                            CONFLICTING_REQUESTS.PAYMENT_ID,
+                            CONFLICTING_REQUESTS.AMOUNT_MINOR,
+                            CONFLICTING_REQUESTS.CURRENCY,
+                            DSL.inline(CONFLICT),
+                            CONFLICTING_REQUESTS.MESSAGE,
+                            CONFLICTING_REQUESTS.FIRST_REJECTED_AT,
+                            CONFLICTING_REQUESTS.LAST_REJECTED_AT,
+                            CONFLICTING_REQUESTS.REQUEST_HASH))
+                    .from(CONFLICTING_REQUESTS)
+                    .where(ConflictingRequests.IS_OPEN))
+            .asTable(REJECTED_REQUESTS.getName());
+
+    /** Empty unless the request is a conflict. */
+    private static final Field<String> REQUEST_HASH =
+            DSL.field(DSL.name(CONFLICTING_REQUESTS.REQUEST_HASH.getName()), String.class);
 
     private final Transactions transactions;
 
@@ -73,23 +115,53 @@ public final class RejectedRequests {
         this.transactions = transactions;
     }
 
+    /** Why a request has no refund. Each kind needs other advice. */
+    public enum Kind implements LowerCaseEnum {
+        /** The caller must correct or retry the request. */
+        REJECTED,
+        /** Nothing is known to be wrong with the request, but the provider did not respond. */
+        WAITING,
+        /** The key belongs to a different refund. */
+        CONFLICT;
+
+        static Kind of(String code) {
+            if (code.equals(RejectedRequests.CONFLICT)) {
+                return CONFLICT;
+            }
+            return code.equals(RejectionCode.PROVIDER_UNAVAILABLE.word()) ? WAITING : REJECTED;
+        }
+    }
+
     /**
-     * The latest rejection of one operation key.
+     * The latest rejection of one operation key, or one conflict.
      *
      * @param paymentId null if the request had no valid payment ID
+     * @param registeredPaymentId the ID under which that payment is stored; null if it is not registered
      * @param amount null if the request had no valid amount, or was for the remaining balance
-     * @param code the {@link RejectionCode} in lower case
+     * @param code the {@link RejectionCode} in lower case, or {@link #CONFLICT}
      * @param message the error message in English, which identifies the field and the fix
+     * @param isPossiblySettled see {@link UnpaidItems#isPossiblySettled}
      */
     public record RejectedRequest(
             String caller,
-            String operationKey,
+            UnpaidItem item,
             @Nullable String paymentId,
+            @Nullable String registeredPaymentId,
             @Nullable Money amount,
             String code,
             String message,
             Instant firstRejectedAt,
-            Instant lastRejectedAt) {}
+            Instant lastRejectedAt,
+            boolean isPossiblySettled) {
+
+        public String operationKey() {
+            return item.key().value();
+        }
+
+        public Kind kind() {
+            return Kind.of(code);
+        }
+    }
 
     /**
      * The listed requests of one caller with one error code.
@@ -97,11 +169,16 @@ public final class RejectedRequests {
      * @param anyKey the operation key of one of them
      * @param isFull whether a limit is reached, so that further requests may be missing
      */
-    public record Group(String caller, String code, int count, String anyKey, Instant since, boolean isFull) {}
+    public record Group(String caller, String code, int count, String anyKey, Instant since, boolean isFull) {
+
+        public Kind kind() {
+            return Kind.of(code);
+        }
+    }
 
     /**
-     * Records a rejection, unless the key has a refund or a tombstone. The caller must be authenticated. The other fields are given as
-     * they arrived, and may be invalid. Idempotent.
+     * Records a rejection, unless the key has a tombstone or a refund. If that refund is for another payment or amount, records a conflict.
+     * The caller must be authenticated. The other fields are given as they arrived, and may be invalid. Idempotent.
      *
      * @return what to tell the caller: {@code rejection}, or {@link RejectionCode#OPERATION_KEY_CANCELLED} if the key has a tombstone
      */
@@ -137,9 +214,12 @@ public final class RejectedRequests {
                             OPERATION_KEYS.OPERATION_KEY.eq(row.getOperationKey()))
                     .fetchOne();
             if (takenKey != null) {
-                return TransactionResult.rollBack(takenKey.value1() == null ? KEY_CANCELLED : rejection);
+                return takenKey.value1() == null
+                        ? TransactionResult.rollBack(KEY_CANCELLED)
+                        : recordIfConflict(sql, key, row, rejection);
             }
-            if (!hasRoomFor(sql, row)) {
+            // A listed request always gets its latest code. Otherwise it could seem to wait, although it is rejected.
+            if (!hasRoomFor(sql, row) && !sql.fetchExists(REJECTED_REQUESTS, hasKeyOf(row))) {
                 LOG.warn(
                         "{}: request {} was rejected, and was not recorded because the list of rejected requests is full",
                         row.getCode(),
@@ -151,6 +231,34 @@ public final class RejectedRequests {
         });
     }
 
+    private static TransactionResult<Rejected> recordIfConflict(
+            DSLContext sql, RefundKey key, RejectedRequestsRecord row, Rejected rejection) {
+        RefundJobsRecord stored = Objects.requireNonNull(Jobs.find(sql, key));
+        Money amount = amount(row);
+        boolean isOtherPayment = row.getPaymentId() != null
+                && !PaymentTables.storedId(sql, row.getCaller(), row.getPaymentId())
+                        .equals(stored.getPaymentId());
+        boolean isOtherAmount = amount != null && !amount.equals(Jobs.amount(stored));
+        // With these codes, the key's refund is this very request.
+        if (rejection.code().isStoredAsFailedRefund() || !(isOtherPayment || isOtherAmount)) {
+            return TransactionResult.rollBack(rejection);
+        }
+        String difference = isOtherPayment ? "has a different payment ID" : "is for " + amount;
+        ConflictingRequests.record(
+                sql,
+                key,
+                row.getPaymentId(),
+                amount,
+                RejectionMessages.conflict(stored, difference).message());
+        return TransactionResult.commit(rejection);
+    }
+
+    private static @Nullable Money amount(RejectedRequestsRecord row) {
+        return row.getAmountMinor() == null
+                ? null
+                : new Money(row.getAmountMinor(), Objects.requireNonNull(row.getCurrency()));
+    }
+
     private static void insertOrUpdate(DSLContext sql, RejectedRequestsRecord row) {
         var insert = sql.insertInto(REJECTED_REQUESTS)
                 .set(row)
@@ -158,13 +266,15 @@ public final class RejectedRequests {
                 .set(REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
         boolean isRepeat = Inserts.orUpdate(sql, insert, REJECTED_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW) == 2;
         if (isRepeat) {
-            sql.update(REJECTED_REQUESTS)
-                    .set(row)
-                    .where(
-                            REJECTED_REQUESTS.CALLER.eq(row.getCaller()),
-                            REJECTED_REQUESTS.OPERATION_KEY.eq(row.getOperationKey()))
-                    .execute();
+            sql.update(REJECTED_REQUESTS).set(row).where(hasKeyOf(row)).execute();
         }
+    }
+
+    private static Condition hasKeyOf(RejectedRequestsRecord row) {
+        return REJECTED_REQUESTS
+                .CALLER
+                .eq(row.getCaller())
+                .and(REJECTED_REQUESTS.OPERATION_KEY.eq(row.getOperationKey()));
     }
 
     private static boolean hasRoomFor(DSLContext sql, RejectedRequestsRecord row) {
@@ -196,8 +306,8 @@ public final class RejectedRequests {
                         DSL.count(REJECTED_REQUESTS.PAYMENT_ID).as(ofPayment),
                         DSL.min(REJECTED_REQUESTS.OPERATION_KEY).as(anyKey),
                         DSL.min(REJECTED_REQUESTS.FIRST_REJECTED_AT).as(since))
-                .from(WITH_KEYS)
-                .where(isListed())
+                .from(LISTED)
+                .where(VisibleCallers.condition(REJECTED_REQUESTS.CALLER))
                 .groupBy(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.CODE, REJECTED_REQUESTS.PAYMENT_ID)
                 .asTable("by_payment");
         return transactions.read(sql -> sql.select(
@@ -248,40 +358,102 @@ public final class RejectedRequests {
         return number.matches() ? id.likeRegex("(^|[^0-9])0*" + number.group(1) + "$") : id.equalIgnoreCase(text);
     }
 
-    /** The listed request with this key; null if there is none. */
-    static @Nullable RejectedRequest find(DSLContext sql, RefundKey key) {
-        Condition hasKey = REJECTED_REQUESTS
-                .CALLER
-                .eq(key.caller().value())
-                .and(REJECTED_REQUESTS.OPERATION_KEY.eq(key.operationKey().value()));
-        return fetch(sql, hasKey, 0).stream().findAny().orElse(null);
+    /** The listed request; null if there is none. */
+    public @Nullable RejectedRequest find(Caller caller, UnpaidItem item) {
+        return transactions
+                .read(sql -> Optional.ofNullable(find(sql, caller, item)))
+                .orElse(null);
+    }
+
+    static @Nullable RejectedRequest find(DSLContext sql, Caller caller, UnpaidItem item) {
+        Condition isItem = DSL.and(
+                REJECTED_REQUESTS.CALLER.eq(caller.value()),
+                REJECTED_REQUESTS.OPERATION_KEY.eq(item.key().value()),
+                REQUEST_HASH.eq(item instanceof UnpaidItem.Conflict conflict ? conflict.requestHash() : ""));
+        return fetch(sql, isItem, 0).stream().findAny().orElse(null);
     }
 
     private static List<RejectedRequest> fetch(DSLContext sql, Condition filter, int offset) {
-        return sql.select(REJECTED_REQUESTS.fields())
-                .from(WITH_KEYS)
-                .where(isListed(), filter)
-                .orderBy(REJECTED_REQUESTS.FIRST_REJECTED_AT, REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.OPERATION_KEY)
+        Result<Record> rows = sql.select(REJECTED_REQUESTS.fields())
+                .select(REQUEST_HASH)
+                .from(LISTED)
+                .where(VisibleCallers.condition(REJECTED_REQUESTS.CALLER), filter)
+                .orderBy(
+                        REJECTED_REQUESTS.FIRST_REJECTED_AT,
+                        REJECTED_REQUESTS.CALLER,
+                        REJECTED_REQUESTS.OPERATION_KEY,
+                        REQUEST_HASH)
                 .limit(offset, PAGE_SIZE)
-                .fetchInto(REJECTED_REQUESTS)
-                .map(row -> new RejectedRequest(
-                        row.getCaller(),
-                        row.getOperationKey(),
-                        row.getPaymentId(),
-                        row.getAmountMinor() == null
-                                ? null
-                                : new Money(row.getAmountMinor(), Objects.requireNonNull(row.getCurrency())),
-                        row.getCode(),
-                        row.getMessage(),
-                        row.getFirstRejectedAt(),
-                        row.getLastRejectedAt()));
+                .fetch();
+        Map<String, Map<String, PaymentsRecord>> payments = new HashMap<>();
+        rows.intoGroups(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.PAYMENT_ID)
+                .forEach((caller, ids) -> payments.put(caller, findPayments(sql, caller, ids)));
+        return rows.map(selected -> {
+            RejectedRequestsRecord row = selected.into(REJECTED_REQUESTS);
+            PaymentsRecord payment =
+                    Objects.requireNonNull(payments.get(row.getCaller())).get(row.getPaymentId());
+            var key = new OperationKey(row.getOperationKey());
+            String hash = selected.get(REQUEST_HASH);
+            return new RejectedRequest(
+                    row.getCaller(),
+                    hash.isEmpty() ? new UnpaidItem.OfKey(key) : new UnpaidItem.Conflict(key, hash),
+                    row.getPaymentId(),
+                    payment == null ? null : payment.getPaymentId(),
+                    amount(row),
+                    row.getCode(),
+                    row.getMessage(),
+                    row.getFirstRejectedAt(),
+                    row.getLastRejectedAt(),
+                    payment != null && UnpaidItems.isPossiblySettled(payment));
+        });
     }
 
-    private static Condition isListed() {
-        return OPERATION_KEYS.OPERATION_KEY.isNull().and(VisibleCallers.condition(REJECTED_REQUESTS.CALLER));
+    /** The registered payments among these, under each of their IDs. */
+    private static Map<String, PaymentsRecord> findPayments(DSLContext sql, String caller, List<String> ids) {
+        Map<String, PaymentsRecord> byId = new HashMap<>();
+        for (PaymentsRecord payment : sql.selectFrom(PAYMENTS)
+                .where(PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(ids))
+                .unionAll(DSL.selectFrom(PAYMENTS).where(PaymentTables.hasSecondId(caller, ids)))
+                .fetch()) {
+            byId.put(payment.getPaymentId(), payment);
+            byId.put(payment.getNewestId(), payment);
+        }
+        return byId;
     }
 
-    /** Makes room by deleting rows whose key has been accepted or cancelled, at most {@link #MAX_PER_CODE} in one call. */
+    /**
+     * Takes a conflict out of the inbox, and writes the audit log. The key and its refund are left alone.
+     *
+     * @return false, with nothing changed, if the conflict is not listed
+     */
+    public boolean dismissConflict(Caller caller, UnpaidItem.Conflict conflict, String operator, String reason) {
+        return transactions.write(sql -> {
+            RejectedRequest request = find(sql, caller, conflict);
+            return request != null && tryToDismiss(sql, request, operator, reason);
+        });
+    }
+
+    /** Returns false, with nothing changed, if the request has just left the inbox. */
+    static boolean tryToDismiss(DSLContext sql, RejectedRequest request, String operator, String reason) {
+        boolean isDismissed = switch (request.item()) {
+            case UnpaidItem.OfKey(OperationKey key) ->
+                OperationKeys.tryToTake(sql, new RefundKey(new Caller(request.caller()), key));
+            case UnpaidItem.Conflict(OperationKey key, String hash) ->
+                ConflictingRequests.close(sql, request.caller(), key.value(), hash);
+        };
+        if (isDismissed) {
+            var target =
+                    new ActionTarget(request.caller(), request.operationKey(), request.paymentId(), request.amount());
+            OperatorActions.record(
+                    sql, new Action(operator, OperatorActions.Kind.DISMISS_REQUEST, target, request.code(), reason));
+        }
+        return isDismissed;
+    }
+
+    /**
+     * Makes room by deleting rows whose key has been accepted or cancelled, at most {@link #MAX_PER_CODE} in one call. Also closes the
+     * conflicts that have turned out to be none.
+     */
     public void deleteResolved() {
         Map<String, List<String>> keysByCaller =
                 transactions.read(sql -> sql.select(REJECTED_REQUESTS.CALLER, REJECTED_REQUESTS.OPERATION_KEY)
@@ -293,5 +465,9 @@ public final class RejectedRequests {
         keysByCaller.forEach((caller, keys) -> transactions.write(sql -> sql.deleteFrom(REJECTED_REQUESTS)
                 .where(REJECTED_REQUESTS.CALLER.eq(caller), REJECTED_REQUESTS.OPERATION_KEY.in(keys))
                 .execute()));
+        for (var repeat : transactions.read(ConflictingRequests::findRepeats)) {
+            transactions.write(sql -> ConflictingRequests.close(
+                    sql, repeat.getCaller(), repeat.getOperationKey(), repeat.getRequestHash()));
+        }
     }
 }

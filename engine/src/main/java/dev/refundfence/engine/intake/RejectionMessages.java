@@ -105,6 +105,12 @@ public final class RejectionMessages {
                         + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
+    static Rejected itemHasLeftInbox() {
+        return new Rejected(
+                RejectionCode.BALANCE_CHANGED,
+                "the inbox item that this refund is for was dealt with in the meantime. Nothing was stored");
+    }
+
     /** For a request that has the key of {@code stored}, and is not {@linkplain Replays#isRepeatOf a repeat of it}. */
     public static Conflict conflict(RefundJobsRecord stored, ValidRefundRequest request) {
         if (!stored.getPaymentId().equals(request.paymentId())) {

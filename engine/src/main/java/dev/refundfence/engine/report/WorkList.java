@@ -1,6 +1,7 @@
 package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.RefundKey;
@@ -13,6 +14,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.intake.UnpaidItems;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -20,11 +22,13 @@ import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jooq.Field;
 import org.jooq.OrderField;
 import org.jooq.Record1;
@@ -34,7 +38,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operators' inbox: refunds in manual review, questions about a payment's money, decisions that await approval, operators' refunds that ended unpaid,
+ * The operators' inbox: refunds in manual review, questions about a payment's money, decisions that await approval, refunds that ended unpaid,
  * and refunds that bounced or wait for an approval, a dispute, a seller or funds. It has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and
  * provider; later ones appear as these are dealt with. Thread-safe.
  */
@@ -129,6 +133,30 @@ public record WorkList(Transactions transactions) {
                         .map(refund -> Reviews.openReviewsOf(refund, LISTED_WAIT_REASONS))
                         .flatMap(entries -> sql.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
                 .orElse(null);
+    }
+
+    /** The IDs of those of these entries that are failed or returned refunds, and {@linkplain UnpaidItems#isPossiblySettled possibly settled}. */
+    public Set<Long> possiblySettled(List<OpenReview> entries) {
+        List<Long> ids = entries.stream()
+                .filter(entry -> OpenReview.FOLLOW_UPS.contains(entry.reason()))
+                .map(OpenReview::id)
+                .toList();
+        if (ids.isEmpty()) {
+            return Set.of();
+        }
+        return transactions.read(sql -> sql
+                .select(REFUND_JOBS.ID)
+                .select(PAYMENTS.fields())
+                .from(REFUND_JOBS)
+                .straightJoin(PAYMENTS)
+                .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                // A refund that was paid another way is listed for the part that the other money does not cover.
+                .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.STATE.ne(RefundState.PAID_ANOTHER_WAY))
+                .fetch()
+                .stream()
+                .filter(row -> UnpaidItems.isPossiblySettled(row.into(PAYMENTS)))
+                .map(row -> row.get(REFUND_JOBS.ID))
+                .collect(Collectors.toSet()));
     }
 
     public List<Total> totals() {

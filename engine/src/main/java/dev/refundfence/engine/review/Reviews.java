@@ -24,6 +24,7 @@ import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RejectionCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -97,6 +98,16 @@ public final class Reviews {
 
         /** The {@link #reason} of a refund or payment that is listed only because a decision about it waits for a second operator. */
         public static final String PROPOSED = "proposed";
+
+        /**
+         * The {@link #reason} of a refund that failed because its requester had seen another balance. A double click causes that too, so it
+         * is listed apart from the other unpaid refunds.
+         */
+        public static final String BALANCE_CHANGED = RejectionCode.BALANCE_CHANGED.word();
+
+        /** The reasons of finished refunds that stay listed until they are {@linkplain WaitsFor#followUps followed up}. */
+        public static final List<String> FOLLOW_UPS =
+                List.of(WaitsFor.Simple.RETURNED.word(), WaitsFor.Simple.UNPAID.word(), BALANCE_CHANGED);
 
         /** The heading in the operators' list: {@link #PROPOSED} while a decision waits for a second operator, or else {@link #reason}. */
         public String cause() {
@@ -211,6 +222,9 @@ public final class Reviews {
                 .when(
                         REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.TOP_UP),
                         DSL.inline(ReviewReason.INSUFFICIENT_BALANCE.word()))
+                .when(
+                        REFUND_JOBS.REJECTED.isTrue().and(REFUND_JOBS.FAILURE_CODE.eq(OpenReview.BALANCE_CHANGED)),
+                        DSL.inline(OpenReview.BALANCE_CHANGED))
                 .otherwise(REFUND_JOBS.WAITS_FOR.coerce(String.class));
         Field<Long> proposal = DSL.when(inReview, waitingProposalId())
                 .when(REFUND_JOBS.WAITS_FOR.eq(new WaitsFor.Held(HoldReason.APPROVAL)), SEND_PROPOSAL_ID);

@@ -17,6 +17,11 @@ public sealed interface Requester {
     /** Whether this requester's refunds are already approved when they are submitted. */
     boolean isApproved();
 
+    /** Whether the inbox has one item for all of this requester's failed refunds, instead of one for each. */
+    default boolean listsOwnFailures() {
+        return this instanceof Batch;
+    }
+
     /** The caller itself. All refunds that a caller requests one by one share this requester. */
     record Shop() implements Requester {
 

@@ -37,7 +37,7 @@ public sealed interface WaitsFor {
         SELLER_BALANCE_LOW,
         /** The refund was returned, and no operator has handled that yet. */
         RETURNED,
-        /** A refund from an operator finished unpaid, or {@code already_paid} left a difference. No operator has handled that yet. */
+        /** The refund failed, an operator's refund was cancelled, or {@code already_paid} left a difference. No operator has handled that yet. */
         UNPAID;
 
         @Override

@@ -25,6 +25,7 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,6 +178,20 @@ class UnpaidLinesTest {
         assertThat(shop.batches.listWithUnhandledLines(10))
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactly(tuple(corrected, 1));
+    }
+
+    @Test
+    void shops_failed_refund_is_not_listed_again_by_a_batch_that_has_its_key() {
+        String payment = shop.store.payment();
+        shop.store.refundIntake.accept(StoreFixture.request("k-1", payment, new Money(1_500, "EUR")));
+        long id = shop.approved(List.of(line("k-1", payment, 1_500L), line("k-2", shop.store.payment(), 100L)));
+        shop.runWithoutSends();
+
+        shop.decline("k-1");
+        shop.runAndSend();
+
+        assertThat(shop.store.rows.job(shop.job("k-1")).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
+        assertThat(shop.batch(id).unhandledLines()).isZero();
     }
 
     @Test

@@ -156,8 +156,7 @@ class WorkListTest {
 
     @Test
     void refund_requested_by_an_operator_is_listed_as_unpaid_if_the_caller_cancels_it() {
-        desk.failed();
-        store.refundIntake.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
+        store.cancels.cancel(store.rows.key(store.accepted()));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);
         store.refundIntake.accept(cancelledByCaller, new Requester.Operator("ann"));
         store.cancels.cancel(cancelledByCaller.key());

@@ -152,6 +152,11 @@ public record CurrentUser(String name, List<String> roles, ZoneId zone, Instant 
         return "/desk/payment?caller=" + encode(caller) + "&id=" + encode(paymentId);
     }
 
+    /** The payment's page, with its form set to make a refund from this inbox item. */
+    public String refundItemLink(String caller, String paymentId, String item) {
+        return paymentLink(caller, paymentId) + "&item=" + encode(item);
+    }
+
     public String lineLink(FoundLine.Position position) {
         return "/desk/batch/line?id=" + position.batchId() + "&line=" + position.line();
     }

@@ -89,6 +89,7 @@ public final class Labels {
         return switch (cause) {
             case "proposed", "held_approval" -> "approve";
             case "returned", "unpaid" -> "contact";
+            case "balance_changed" -> "check_first";
             case "paid_twice",
                     "recorded_refund_mismatch",
                     "not_paid_after_all",

@@ -69,6 +69,7 @@ class PaymentController {
     private final RefundSearch refunds;
     private final LineSearch lines;
     private final RejectedRequests rejectedRequests;
+    private final ItemsToRefund items;
     private final Resolutions resolutions;
     private final ReviewService service;
     private final Registrations registrations;
@@ -80,6 +81,7 @@ class PaymentController {
             RefundSearch refunds,
             LineSearch lines,
             RejectedRequests rejectedRequests,
+            ItemsToRefund items,
             Resolutions resolutions,
             ReviewService service,
             Registrations registrations,
@@ -93,9 +95,13 @@ class PaymentController {
         this.refunds = refunds;
         this.lines = lines;
         this.rejectedRequests = rejectedRequests;
+        this.items = items;
     }
 
-    /** {@code suggest} is the amount in minor units that the form for a new refund starts with, instead of all that is left. */
+    /**
+     * {@code suggest} is the amount in minor units that the form for a new refund starts with, instead of all that is left. {@code item} is
+     * the inbox item from which that refund is made, or empty.
+     */
     @GetMapping("/desk/payment")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
@@ -104,12 +110,14 @@ class PaymentController {
             @RequestParam String id,
             @RequestParam(defaultValue = "") String after,
             @RequestParam @Nullable Long suggest,
+            @RequestParam(defaultValue = "") String item,
             CurrentUser user) {
         return page(
                 paymentSubject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
                 DecisionForm.EMPTY,
                 suggest,
+                item,
                 user);
     }
 
@@ -132,7 +140,7 @@ class PaymentController {
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
         } catch (ProblemException rejected) {
-            return DecisionForm.withRejection(page(payment, null, form, null, user), rejected, user);
+            return DecisionForm.withRejection(page(payment, null, form, null, "", user), rejected, user);
         }
     }
 
@@ -141,6 +149,7 @@ class PaymentController {
             @Nullable PageCursor after,
             DecisionForm form,
             @Nullable Long suggestedMinor,
+            String itemText,
             CurrentUser user) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
         // and is rejected, so nobody decides on facts that the page did not show.
@@ -172,7 +181,15 @@ class PaymentController {
                 .map(proposal -> ProposalView.of(proposal, reviewState))
                 .findAny()
                 .orElse(null);
+        ItemsToRefund.Item item = items.find(details.stored(), itemText);
+        boolean isItemGone = item == null && !itemText.isEmpty();
+        long formMinor = item != null
+                ? item.owedMinor()
+                : Objects.requireNonNullElse(
+                        suggestedMinor, isItemGone ? 0 : details.stored().refundableMinor());
         return new ModelAndView("payment")
+                .addObject("item", item)
+                .addObject("isItemGone", isItemGone)
                 .addObject("details", details)
                 .addObject("stored", details.stored())
                 .addObject("parts", barParts(details.stored(), reviewState))
@@ -187,9 +204,7 @@ class PaymentController {
                 .addObject(
                         "refundForm",
                         RefundForm.of(
-                                Objects.requireNonNullElse(
-                                        suggestedMinor, details.stored().refundableMinor()),
-                                details.stored().payment().captured().currency()))
+                                formMinor, details.stored().payment().captured().currency()))
                 .addObject("aloneUpTo", resolutions.aloneUpToMinor(payment))
                 .addObject(
                         "hasRefundInReview",

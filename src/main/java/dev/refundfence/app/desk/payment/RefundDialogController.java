@@ -18,8 +18,11 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.http.ProblemException;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -58,6 +61,7 @@ class RefundDialogController {
      * @param seen the payment's refundable minor units when it was shown
      * @param newest the key of the payment's newest refund at that time; empty if it had none
      * @param alone whether the operator was told that the refund needs no second person
+     * @param item the inbox item whose place the refund takes; null or empty if there is none
      */
     record Confirmation(
             String caller,
@@ -67,7 +71,8 @@ class RefundDialogController {
             String currency,
             long seen,
             String newest,
-            boolean alone) {}
+            boolean alone,
+            @Nullable String item) {}
 
     /** Shows what the refund would do. Stores nothing. */
     @GetMapping(PATH)
@@ -78,10 +83,11 @@ class RefundDialogController {
             @RequestParam String id,
             @RequestParam String key,
             @RequestParam String amount,
+            @RequestParam(defaultValue = "") String item,
             CurrentUser user,
             RedirectAttributes redirect) {
         RefundForm.requireOwnKey(key);
-        ModelAndView page = paymentPage.show(caller, id, "", null, user);
+        ModelAndView page = paymentPage.show(caller, id, "", null, item, user);
         var stored = (StoredPayment) Objects.requireNonNull(page.getModel().get("stored"));
         String currency = stored.payment().captured().currency();
         long minor;
@@ -97,13 +103,20 @@ class RefundDialogController {
         if (wasSentBefore(result)) {
             return new ModelAndView(redirectToEarlierRefund(result, user, redirect));
         }
+        var source = (ItemsToRefund.Item) page.getModel().get("item");
+        if (source == null && !item.isEmpty()) {
+            // The page says that the item has left the inbox.
+            return page;
+        }
         if (result.status().equals("rejected")) {
             return askForAmountAgain(page, amount, Message.of(result, new Money(minor, currency), user));
         }
+        String replaced = source != null && minor >= source.owedMinor() ? item : "";
         var others = refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1);
         return page.addObject(
                         "confirmation",
-                        new Confirmation(caller, id, key, minor, currency, seen, newest, !result.awaitsApproval()))
+                        new Confirmation(
+                                caller, id, key, minor, currency, seen, newest, !result.awaitsApproval(), replaced))
                 .addObject("hasOtherRefunds", !others.isEmpty())
                 .addObject("hasSameAmount", others.stream().anyMatch(other -> other.amountMinor() == minor));
     }
@@ -120,18 +133,23 @@ class RefundDialogController {
         }
         var refund = new OperatorRefund(
                 shown.caller(), shown.key(), shown.id(), shown.minor(), shown.currency(), why, false, shown.seen());
+        Optional<UnpaidItem> item = UnpaidItem.parse(Objects.requireNonNullElse(shown.item(), ""));
+        RefundRequestService requests = item.map(service::madeFrom).orElse(service);
+        String backToPayment = "redirect:"
+                + item.map(it -> user.refundItemLink(shown.caller(), shown.id(), it.text()))
+                        .orElse(user.paymentLink(shown.caller(), shown.id()));
         // A dry run first, because a stored rejection would show as a failed refund beside the one of the first tab.
-        RequestResult result = service.request(refund, true, user.name());
+        RequestResult result = requests.request(refund, true, user.name());
         if (result.status().equals("accepted")) {
             // The balance alone would miss a waiting 20.00 that was withdrawn and made anew in another tab.
             if (!newestOtherRefund(new Caller(shown.caller()), shown.id(), shown.key())
                     .equals(shown.newest())) {
                 Notice.flashRejection(redirect, message("request.balance_changed"));
-                return "redirect:" + user.paymentLink(shown.caller(), shown.id());
+                return backToPayment;
             }
             result = shown.alone()
-                    ? service.request(refund, false, user.name())
-                    : service.requestApproval(refund, user.name());
+                    ? requests.request(refund, false, user.name())
+                    : requests.requestApproval(refund, user.name());
         }
         if (wasSentBefore(result)) {
             return redirectToEarlierRefund(result, user, redirect);
@@ -140,7 +158,7 @@ class RefundDialogController {
             redirect.addFlashAttribute(
                     Notice.ATTRIBUTE,
                     Notice.rejection(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
-            return "redirect:" + user.paymentLink(shown.caller(), shown.id());
+            return backToPayment;
         }
         Notice.flashSuccess(
                 redirect, result.awaitsApproval() ? message("new_refund.recorded") : message("new_refund.made"));

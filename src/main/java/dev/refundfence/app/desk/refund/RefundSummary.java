@@ -7,6 +7,7 @@ import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.report.RefundDetails.Refund;
+import dev.refundfence.engine.review.Reviews.OpenReview;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -33,7 +34,9 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
         String cause = view.cause();
         // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in
         // another way. Only the status takes that into account, so such a refund shows the status's next step.
-        boolean hasAdvice = cause != null && !(view.needsFollowUp() && view.isUnpaid());
+        // After balance_changed, the advice is to check first.
+        boolean hasAdvice = cause != null
+                && (cause.equals(OpenReview.BALANCE_CHANGED) || !(view.needsFollowUp() && view.isUnpaid()));
         String nextStep = view.awaitsConfirmationOfOtherMoney()
                 ? message("next.confirm_other_money")
                 : message(hasAdvice ? "advice." + cause : status.nextStep);

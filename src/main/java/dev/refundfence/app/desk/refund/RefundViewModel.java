@@ -113,8 +113,7 @@ public record RefundViewModel(
 
     /** Whether the refund has closed unpaid, and stays in the inbox until an operator marks it as handled. */
     public boolean needsFollowUp() {
-        return inboxItem != null
-                && WaitsFor.followUps().stream().map(WaitsFor::word).toList().contains(inboxItem.reason());
+        return inboxItem != null && OpenReview.FOLLOW_UPS.contains(inboxItem.reason());
     }
 
     public boolean waitsForTopUp() {

@@ -27,7 +27,6 @@ import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.ReviewState.Choice;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.ReviewReason;
@@ -55,9 +54,6 @@ public final class BulkForms {
 
     static final String UNMATCHED_REPORTS = "orphans";
     static final String UNDELIVERED_EVENTS = "events";
-
-    static final List<String> FOLLOW_UPS =
-            WaitsFor.followUps().stream().map(WaitsFor::word).toList();
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
@@ -183,7 +179,7 @@ public final class BulkForms {
         if (cause.equals(OpenReview.PROPOSED)) {
             return user.hasRole("approver");
         }
-        if (FOLLOW_UPS.contains(cause)
+        if (OpenReview.FOLLOW_UPS.contains(cause)
                 || List.of(UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
             return user.hasRole("reviewer") || user.hasRole("approver");
         }
@@ -192,7 +188,7 @@ public final class BulkForms {
 
     /** Builds the form for a cause. {@code batch} limits refunds in manual review to those of one batch; null for no such limit. */
     BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
-        if (FOLLOW_UPS.contains(cause)) {
+        if (OpenReview.FOLLOW_UPS.contains(cause)) {
             return new BulkForm(cause, followUpRows(cause, user), List.of());
         }
         return switch (cause) {
@@ -206,9 +202,13 @@ public final class BulkForms {
     private List<Row> followUpRows(String cause, CurrentUser user) {
         List<OpenReview> items = inboxEntries(cause);
         RefundNames names = RefundNames.ofInboxEntries(lines, items);
+        Set<Long> possiblySettled = workList.possiblySettled(items);
         return items.stream()
-                .map(item -> row(
-                        "" + item.id(), item, names, item.caller() + " · " + Labels.provider(item.provider()), user))
+                .map(item -> {
+                    String detail = item.caller() + " · " + Labels.provider(item.provider());
+                    String mark = possiblySettled.contains(item.id()) ? " · " + message("inbox.possibly_settled") : "";
+                    return row("" + item.id(), item, names, detail + mark, user);
+                })
                 .toList();
     }
 

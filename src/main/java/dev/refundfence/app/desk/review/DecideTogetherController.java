@@ -238,7 +238,7 @@ class DecideTogetherController {
         });
     }
 
-    @PostMapping("/desk/many/clear/{cause:returned|unpaid|orphans|events}")
+    @PostMapping("/desk/many/clear/{cause:returned|unpaid|balance_changed|orphans|events}")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
     ModelAndView clearFromInbox(
@@ -251,7 +251,7 @@ class DecideTogetherController {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (cause) {
                 case String word
-                when BulkForms.FOLLOW_UPS.contains(word) ->
+                when OpenReview.FOLLOW_UPS.contains(word) ->
                     workList.markHandled(selectedIds(form), user.name(), reason);
                 case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->

@@ -3,6 +3,7 @@ package dev.refundfence.app.desk.review;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.metrics.InboxGauge;
 import dev.refundfence.app.metrics.StallMonitor;
 import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -32,9 +33,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reads everything that waits for a person, for the inbox's page, the count in the menu and the chat. Thread-safe. */
+/** Reads everything that waits for a person, for the inbox's page, the count in the menu, the chat and the alert. Thread-safe. */
 @Component
-class Inbox {
+class Inbox implements InboxGauge.Source {
 
     private static final int MAX_BATCHES = 100;
     private static final int MAX_FILES = 50;
@@ -70,6 +71,7 @@ class Inbox {
     /**
      * An entry that is not about one refund or payment, such as a paused batch.
      *
+     * @param kind the label of the gauge {@code refund.inbox.items}
      * @param id the same for as long as the entry waits for the same thing
      * @param size how many things it stands for, such as a file's open differences
      * @param step selects the message {@code step.*}
@@ -77,6 +79,7 @@ class Inbox {
      * @param since null if unknown
      */
     record Task(
+            String kind,
             String id,
             long size,
             String step,
@@ -139,6 +142,15 @@ class Inbox {
         return new Summary(workList.totals(), tasks, alerts.lowBalances());
     }
 
+    @Override
+    public Map<String, Long> sizesByKind() {
+        Summary summary = read();
+        Map<String, Long> sizes = new HashMap<>();
+        summary.totals().forEach(total -> sizes.merge(total.cause(), (long) total.count(), Long::sum));
+        summary.tasks().forEach(task -> sizes.merge(task.kind(), task.size(), Long::sum));
+        return sizes;
+    }
+
     /** One file for each provider, because a refund that Monday's file lacks is a difference of the following days' files too. */
     private Collection<OpenDifferences.FileWithDifferences> newestFilesWithDifferences() {
         Map<String, OpenDifferences.FileWithDifferences> byProvider = new TreeMap<>();
@@ -177,6 +189,7 @@ class Inbox {
         String uploader =
                 Objects.requireNonNullElse(batch.uploadedBy(), batch.caller().value());
         return new Task(
+                "batch_approval",
                 "approve batch " + batch.id(),
                 1,
                 "approve",
@@ -189,6 +202,7 @@ class Inbox {
 
     private static Task paused(Batch batch) {
         return new Task(
+                "batch_paused",
                 "paused batch " + batch.id() + " " + batch.changedAt(),
                 1,
                 "check",
@@ -201,6 +215,7 @@ class Inbox {
 
     private static Task unpaid(Batch batch) {
         return new Task(
+                "batch_lines_unpaid",
                 "unpaid batch " + batch.id(),
                 batch.unhandledLines(),
                 "check",
@@ -213,11 +228,17 @@ class Inbox {
 
     private static Task rejectedRequests(RejectedRequests.Group group) {
         String detail = group.count() == 1 ? group.anyKey() + " · " + group.caller() : group.caller();
+        String title = switch (group.kind()) {
+            case REJECTED -> message("inbox.rejected", group.count(), message("rejected_because." + group.code()));
+            case WAITING -> message("inbox.request_waits", group.count());
+            case CONFLICT -> message("inbox.conflict", group.count());
+        };
         return new Task(
+                "request_" + group.kind().word(),
                 "rejected " + group.caller() + " " + group.code(),
                 group.count(),
-                "check",
-                message("inbox.rejected", group.count(), message("rejected_because." + group.code())),
+                group.kind() == RejectedRequests.Kind.CONFLICT ? "check_first" : "check",
+                title,
                 group.isFull() ? detail + " · " + message("inbox.rejected_more") : detail,
                 RejectedRequestsController.link(group.caller(), group.code()),
                 null,
@@ -230,6 +251,7 @@ class Inbox {
 
     private static Task paused(String provider) {
         return new Task(
+                "provider_paused",
                 "paused provider " + provider,
                 1,
                 "check",
@@ -242,6 +264,7 @@ class Inbox {
 
     private static Task recoveryMode(@Nullable Instant since) {
         return new Task(
+                "recovery_mode",
                 "recovery mode " + since,
                 1,
                 "decide",
@@ -254,6 +277,7 @@ class Inbox {
 
     private static Task stall(StallCause cause) {
         return new Task(
+                "stalled",
                 "stall " + cause.word(),
                 1,
                 "check",
@@ -266,6 +290,7 @@ class Inbox {
 
     private static Task stuckBatch(long id) {
         return new Task(
+                "batch_stuck",
                 "stuck batch " + id,
                 1,
                 "check",
@@ -279,6 +304,7 @@ class Inbox {
     private static Task openDifferences(OpenDifferences.FileWithDifferences file) {
         String name = file.name().isBlank() ? message("reconciliation.file_number", file.id()) : file.name();
         return new Task(
+                "settlement_differences",
                 "differences " + file.provider(),
                 file.open(),
                 "check",
@@ -291,6 +317,14 @@ class Inbox {
 
     private static Task several(String cause, long count, String detail) {
         return new Task(
-                cause, count, "check", message("cause." + cause), detail, "/desk/many?cause=" + cause, null, null);
+                cause,
+                cause,
+                count,
+                "check",
+                message("cause." + cause),
+                detail,
+                "/desk/many?cause=" + cause,
+                null,
+                null);
     }
 }

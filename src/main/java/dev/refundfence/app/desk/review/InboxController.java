@@ -104,6 +104,7 @@ public class InboxController {
                                 .filter(proposal -> proposal.proposedBy().equalsIgnoreCase(user.name()))
                                 .map(Reviews.ProposalSummary::id)
                                 .collect(Collectors.toSet()))
+                .addAttribute("possiblySettled", workList.possiblySettled(items))
                 .addAttribute("groups", groups)
                 .addAttribute("tasks", cause.isEmpty() && first == 0 ? summary.tasks() : List.of())
                 .addAttribute("all", summary.count())

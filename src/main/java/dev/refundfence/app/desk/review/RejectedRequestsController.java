@@ -7,13 +7,15 @@ import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.page.Notice;
-import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.Group;
+import dev.refundfence.engine.types.UnpaidItem;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Lists the callers' refund requests that were rejected, and lets a reviewer dismiss those that are not owed. */
+/** Lists the callers' refund requests that were rejected, wait for a provider or reuse a key, and lets a reviewer dismiss those that are not owed. */
 @Controller
 class RejectedRequestsController {
 
@@ -72,7 +74,7 @@ class RejectedRequestsController {
                 .addObject("size", RejectedRequests.PAGE_SIZE);
     }
 
-    /** Each of {@code selected} is a caller and an operation key, with a slash between them. The filters select the next page. */
+    /** Each of {@code selected} is a caller and an {@link UnpaidItem}, with a slash between them. The filters select the next page. */
     @PostMapping(PATH + "/dismiss")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
@@ -88,17 +90,21 @@ class RejectedRequestsController {
             Notice.flashRejection(redirect, message("many.select_some", RejectedRequests.PAGE_SIZE));
             return "redirect:" + link(caller, code);
         }
-        List<RefundKey> keys = selected.stream()
-                .distinct()
-                .map(RejectedRequestsController::parseKey)
-                .toList();
+        List<Selection> requests =
+                selected.stream().distinct().map(Selection::parse).toList();
         List<String> skipped = new ArrayList<>();
-        for (RefundKey key : keys) {
-            if (!withdrawals.dismissRejected(key, user.name(), why)) {
-                skipped.add(key.operationKey().value());
+        for (Selection request : requests) {
+            boolean isDismissed = switch (request.item()) {
+                case UnpaidItem.OfKey(OperationKey key) ->
+                    withdrawals.dismissRejected(new RefundKey(request.caller(), key), user.name(), why);
+                case UnpaidItem.Conflict conflict ->
+                    rejected.dismissConflict(request.caller(), conflict, user.name(), why);
+            };
+            if (!isDismissed) {
+                skipped.add(request.item().key().value());
             }
         }
-        String done = message("rejected.dismissed", keys.size() - skipped.size());
+        String done = message("rejected.dismissed", requests.size() - skipped.size());
         if (skipped.isEmpty()) {
             Notice.flashSuccess(redirect, done);
         } else {
@@ -109,11 +115,15 @@ class RejectedRequestsController {
         return "redirect:" + link(caller, code);
     }
 
-    private static RefundKey parseKey(String selected) {
-        String[] parts = selected.split("/", -1);
-        if (parts.length != 2) {
-            throw DeskProblem.DESK_FORM.exception("many.damaged");
+    private record Selection(Caller caller, UnpaidItem item) {
+
+        static Selection parse(String selected) {
+            String[] parts = selected.split("/", 2);
+            UnpaidItem item = parts.length == 2 ? UnpaidItem.parse(parts[1]).orElse(null) : null;
+            if (item == null || !Caller.isValid(parts[0])) {
+                throw DeskProblem.DESK_FORM.exception("many.damaged");
+            }
+            return new Selection(new Caller(parts[0]), item);
         }
-        return RefundViewModels.parseKey(parts[0], parts[1]);
     }
 }

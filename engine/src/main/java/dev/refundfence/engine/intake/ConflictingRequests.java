@@ -1,0 +1,111 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
+import dev.refundfence.engine.schema.tables.records.ConflictingRequestsRecord;
+import dev.refundfence.refund.OperatorText;
+import java.util.List;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Record2;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the requests whose key belongs to a different refund, which {@link RejectedRequests} lists. For example, T-8 refunds 10.00 of one
+ * payment, and a bug requests 40.00 of another payment under T-8. That second customer gets nothing.
+ *
+ * <p>Nothing here changes the key or its refund.
+ */
+final class ConflictingRequests {
+
+    static final Condition IS_OPEN = CONFLICTING_REQUESTS.CLOSED_AT.isNull();
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConflictingRequests.class);
+
+    private ConflictingRequests() {}
+
+    /** Idempotent. A request that has left the inbox stays out of it. Returns whether there was room for the request. */
+    static boolean record(
+            DSLContext sql, RefundKey key, @Nullable String paymentId, @Nullable Money amount, String message) {
+        String caller = key.caller().value();
+        var row = new ConflictingRequestsRecord();
+        row.setCaller(caller);
+        row.setOperationKey(key.operationKey().value());
+        row.setPaymentId(paymentId == null ? null : PaymentTables.storedId(sql, caller, paymentId));
+        row.setAmountMinor(amount == null ? null : amount.minor());
+        row.setCurrency(amount == null ? null : amount.currency());
+        row.setRequestHash(Sha256.hex(row.getPaymentId() + " " + row.getAmountMinor() + " " + row.getCurrency()));
+        row.setMessage(OperatorText.oneLine(message));
+        if (!sql.fetchExists(CONFLICTING_REQUESTS, isSameAs(row)) && !hasRoomFor(sql, row)) {
+            LOG.warn("operation_key_conflict: request {} was not recorded, because the list of conflicts is full", key);
+            return false;
+        }
+        var insert = sql.insertInto(CONFLICTING_REQUESTS)
+                .set(row)
+                .set(CONFLICTING_REQUESTS.FIRST_REJECTED_AT, DatabaseClock.NOW)
+                .set(CONFLICTING_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
+        Inserts.orUpdate(sql, insert, CONFLICTING_REQUESTS.LAST_REJECTED_AT, DatabaseClock.NOW);
+        return true;
+    }
+
+    private static boolean hasRoomFor(DSLContext sql, ConflictingRequestsRecord row) {
+        Condition isSamePayment = row.getPaymentId() == null
+                ? DSL.falseCondition()
+                : CONFLICTING_REQUESTS.PAYMENT_ID.eq(row.getPaymentId());
+        Record2<Integer, Integer> open = sql.select(DSL.count(), DSL.count(DSL.when(isSamePayment, 1)))
+                .from(CONFLICTING_REQUESTS)
+                .where(IS_OPEN, CONFLICTING_REQUESTS.CALLER.eq(row.getCaller()))
+                .fetchSingle();
+        return open.value1() < RejectedRequests.MAX_PER_CODE && open.value2() < RejectedRequests.MAX_PER_PAYMENT;
+    }
+
+    /** Takes the request out of the inbox. Returns whether it was there. */
+    static boolean close(DSLContext sql, String caller, String operationKey, String requestHash) {
+        return sql.update(CONFLICTING_REQUESTS)
+                        .set(CONFLICTING_REQUESTS.CLOSED_AT, DatabaseClock.NOW)
+                        .where(hasId(caller, operationKey, requestHash), IS_OPEN)
+                        .execute()
+                == 1;
+    }
+
+    /**
+     * The open requests that have turned out to repeat their key's refund. For example, the refund is for pi_1, the request is for order-1,
+     * and we have since learned that both are the same payment.
+     */
+    static List<ConflictingRequestsRecord> findRepeats(DSLContext sql) {
+        return sql.select(CONFLICTING_REQUESTS.fields())
+                .from(CONFLICTING_REQUESTS)
+                .straightJoin(REFUND_JOBS)
+                .on(
+                        REFUND_JOBS.CALLER.eq(CONFLICTING_REQUESTS.CALLER),
+                        REFUND_JOBS.OPERATION_KEY.eq(CONFLICTING_REQUESTS.OPERATION_KEY))
+                .straightJoin(PAYMENTS)
+                .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .where(IS_OPEN, PAYMENTS.SECOND_ID.eq(CONFLICTING_REQUESTS.PAYMENT_ID))
+                .and(REFUND_JOBS.AMOUNT_MINOR.eq(CONFLICTING_REQUESTS.AMOUNT_MINOR))
+                .and(REFUND_JOBS.CURRENCY.eq(CONFLICTING_REQUESTS.CURRENCY))
+                .fetchInto(CONFLICTING_REQUESTS);
+    }
+
+    private static Condition isSameAs(ConflictingRequestsRecord row) {
+        return hasId(row.getCaller(), row.getOperationKey(), row.getRequestHash());
+    }
+
+    private static Condition hasId(String caller, String operationKey, String requestHash) {
+        return DSL.and(
+                CONFLICTING_REQUESTS.CALLER.eq(caller),
+                CONFLICTING_REQUESTS.OPERATION_KEY.eq(operationKey),
+                CONFLICTING_REQUESTS.REQUEST_HASH.eq(requestHash));
+    }
+}

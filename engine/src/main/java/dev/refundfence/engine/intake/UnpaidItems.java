@@ -1,0 +1,118 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions.Action;
+import dev.refundfence.engine.db.OperatorActions.ActionTarget;
+import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.UnpaidItem;
+import dev.refundfence.engine.types.WaitsFor;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+
+/**
+ * Decides when a new refund takes an {@link UnpaidItem} out of the inbox. Only the item's successor, or a refund that an operator makes from
+ * the item, does that. The item leaves when the new refund is accepted, and that refund gets an item of its own if it ends unpaid.
+ *
+ * <p>Any other money only makes an item {@linkplain #isPossiblySettled possibly settled}. For example, the refund of 30.00 for a shirt
+ * fails, and the shop then refunds 30.00 under a new key. That may be for the shirt, or for the second shirt of the same order.
+ */
+public final class UnpaidItems {
+
+    private static final String SUCCESSOR_SUFFIX = ":again";
+
+    // A successor that was itself rejected or too small leaves the item to a later one.
+    private static final int MAX_SUCCESSORS = 10;
+
+    private UnpaidItems() {}
+
+    /** The key under which a refund is retried once {@code key} is used up. Stored keys depend on this rule, so it must never change. */
+    public static String successorOf(String key) {
+        return OperationKey.isValid(key + SUCCESSOR_SUFFIX)
+                ? key + SUCCESSOR_SUFFIX
+                : Sha256.hex(key) + SUCCESSOR_SUFFIX;
+    }
+
+    /** Whether the customer of an item about this payment has got other money from it, or is about to. */
+    public static boolean isPossiblySettled(PaymentsRecord payment) {
+        return payment.getReservedMinor() + payment.getRefundedMinor() + payment.getExternalMinor() > 0;
+    }
+
+    /** Removes the payment's items that this new refund is a successor of, unless they are for a larger amount. */
+    static void closePredecessors(LockedPayment payment, RefundJobsRecord refund) {
+        if (!refund.getOperationKey().endsWith(SUCCESSOR_SUFFIX)) {
+            return;
+        }
+        DSLContext sql = payment.sql;
+        sql
+                .select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(REFUND_JOBS.CALLER.eq(refund.getCaller()), REFUND_JOBS.PAYMENT_ID.eq(refund.getPaymentId()))
+                .and(REFUND_JOBS.SUMMED.eq(false))
+                .and(REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
+                .and(REFUND_JOBS.AMOUNT_MINOR.le(refund.getAmountMinor()))
+                .fetch()
+                .stream()
+                .filter(unpaid -> isSuccessor(refund, unpaid.value2()))
+                .forEach(unpaid -> Jobs.markHandled(sql, unpaid.value1()));
+        sql
+                .selectFrom(CONFLICTING_REQUESTS)
+                .where(ConflictingRequests.IS_OPEN, CONFLICTING_REQUESTS.CALLER.eq(refund.getCaller()))
+                .and(CONFLICTING_REQUESTS.PAYMENT_ID.in(idsOf(payment)))
+                .and(CONFLICTING_REQUESTS.CURRENCY.eq(refund.getCurrency()))
+                .and(CONFLICTING_REQUESTS.AMOUNT_MINOR.le(refund.getAmountMinor()))
+                .fetch()
+                .stream()
+                .filter(conflict -> isSuccessor(refund, conflict.getOperationKey()))
+                .forEach(conflict -> ConflictingRequests.close(
+                        sql, conflict.getCaller(), conflict.getOperationKey(), conflict.getRequestHash()));
+    }
+
+    private static boolean isSuccessor(RefundJobsRecord refund, String key) {
+        return Stream.iterate(successorOf(key), UnpaidItems::successorOf)
+                .limit(MAX_SUCCESSORS)
+                .anyMatch(refund.getOperationKey()::equals);
+    }
+
+    /**
+     * Removes the item from which an operator makes this new refund, and writes the audit log. A rejected request's key gets a tombstone,
+     * so that the caller's retry cannot pay the customer as well.
+     *
+     * @return false if the inbox has no such item about this payment, for example because a colleague has just refunded it
+     */
+    static boolean tryToClose(LockedPayment payment, UnpaidItem item, RefundJobsRecord refund, String operator) {
+        DSLContext sql = payment.sql;
+        var key = new RefundKey(new Caller(refund.getCaller()), item.key());
+        String reason = "refunded as " + refund.getOperationKey();
+        RefundJobsRecord unpaid = item instanceof UnpaidItem.OfKey ? Jobs.find(sql, key) : null;
+        if (unpaid != null) {
+            if (!unpaid.getPaymentId().equals(refund.getPaymentId()) || !Jobs.markHandled(sql, unpaid.getId())) {
+                return false;
+            }
+            OperatorActions.record(
+                    sql, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(unpaid), null, reason));
+            return true;
+        }
+        RejectedRequest request = RejectedRequests.find(sql, key.caller(), item);
+        return request != null
+                && refund.getPaymentId().equals(request.registeredPaymentId())
+                && RejectedRequests.tryToDismiss(sql, request, operator, reason);
+    }
+
+    private static List<String> idsOf(LockedPayment payment) {
+        return Stream.concat(Stream.of(payment.row().getPaymentId()), Stream.ofNullable(payment.secondId()))
+                .toList();
+    }
+}

@@ -1,0 +1,264 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.UnclaimedRefund;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.types.UnpaidItem;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.IntakeResult.Accepted;
+import dev.refundfence.refund.IntakeResult.Rejected;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A customer who is owed money and was not paid is in the inbox, and leaves it only through that item. */
+@Tag("service")
+@Tag("mariadb")
+class UnpaidItemsTest {
+
+    private static final Rejected UNAVAILABLE = new Rejected(RejectionCode.PROVIDER_UNAVAILABLE, "no response");
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final WorkList workList = new WorkList(store.transactions);
+    private final RejectedRequests requests = new RejectedRequests(store.transactions);
+    private final String payment = store.payment();
+
+    @Test
+    void shops_failed_refund_stays_in_the_inbox_when_other_money_leaves_the_payment() {
+        fail("shirt");
+        assertThat(refunds()).containsExactly("shirt unpaid");
+
+        accept("other-shirt", payment, 1_500);
+
+        assertThat(refunds()).containsExactly("shirt unpaid, possibly settled");
+    }
+
+    @Test
+    void requests_that_are_stored_as_failed_are_in_the_inbox() {
+        accept("too-much", payment, 10_001);
+        accept("first-click", payment, 1_500);
+        ValidRefundRequest click = request("second-click", payment, 1_500);
+        store.refundIntake.accept(
+                new ValidRefundRequest(click.key(), payment, click.amount(), click.extras(), null, false, 10_000L));
+
+        assertThat(refunds())
+                .containsExactly("too-much unpaid, possibly settled", "second-click balance_changed, possibly settled");
+    }
+
+    @Test
+    void successor_takes_the_place_of_an_item_only_if_it_pays_as_much_of_the_same_payment() {
+        fail("shirt");
+        accept("shirt:again", payment, 1_499);
+        accept("shirt:again:again", store.payment(), 1_500);
+        assertThat(refunds()).containsExactly("shirt unpaid, possibly settled");
+
+        fail("shirt:again:again:again");
+
+        assertThat(refunds()).containsExactly("shirt:again:again:again unpaid, possibly settled");
+    }
+
+    @Test
+    void only_one_refund_is_made_from_an_item() {
+        fail("shirt");
+
+        assertThat(makeFrom(item("shirt"), "desk-0", store.payment())).isInstanceOf(Rejected.class);
+        assertThat(makeFrom(item("shirt"), "desk-1", payment)).isInstanceOf(Accepted.class);
+        assertThat(makeFrom(item("shirt"), "desk-1", payment)).isInstanceOf(IntakeResult.AlreadyAccepted.class);
+        assertThat(makeFrom(item("shirt"), "desk-2", payment)).isInstanceOf(Rejected.class);
+
+        assertThat(refunds()).containsExactly("desk-1 held_approval");
+    }
+
+    @Test
+    void customer_stays_in_the_inbox_if_the_refund_made_from_an_item_is_not_approved() {
+        fail("shirt");
+        makeFrom(item("shirt"), "desk-1", payment);
+
+        store.transactions.write(sql -> {
+            new UnclaimedRefund(LockedRefund.lock(sql, key("desk-1")), "bob", "wrong amount").reject();
+            return true;
+        });
+
+        assertThat(refunds()).containsExactly("desk-1 unpaid");
+    }
+
+    @Test
+    void refund_made_from_a_rejected_request_stops_the_shops_retry() {
+        requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
+
+        assertThat(makeFrom(item("shirt"), "desk-1", payment)).isInstanceOf(Accepted.class);
+
+        assertThat(listed()).isEmpty();
+        accept("shirt", payment, 1_500);
+        assertThat(state("shirt")).isEqualTo(RefundState.CANCELLED);
+    }
+
+    @Test
+    void no_refund_is_made_from_a_request_that_was_accepted_meanwhile() {
+        requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
+        assertThat(listed()).map(RejectedRequest::kind).containsExactly(RejectedRequests.Kind.WAITING);
+
+        accept("shirt", payment, 1_500);
+
+        assertThat(listed()).isEmpty();
+        assertThat(makeFrom(item("shirt"), "desk-1", payment)).isInstanceOf(Rejected.class);
+    }
+
+    @Test
+    void each_request_that_reuses_a_key_is_listed_once() {
+        String other = store.payment();
+        accept("T-8", payment, 1_000);
+        for (int retry = 0; retry < 2; retry++) {
+            accept("T-8", payment, 1_000);
+            assertThat(accept("T-8", other, 4_000)).isInstanceOf(IntakeResult.Conflict.class);
+            accept("T-8", payment, 2_000);
+        }
+        requests.deleteResolved();
+
+        assertThat(listed())
+                .extracting(RejectedRequest::paymentId, it -> it.amount().minor(), RejectedRequest::isPossiblySettled)
+                .containsExactly(tuple(other, 4_000L, false), tuple(payment, 2_000L, true));
+        assertThat(requests.groups())
+                .extracting(RejectedRequests.Group::kind, RejectedRequests.Group::count)
+                .containsExactly(tuple(RejectedRequests.Kind.CONFLICT, 2));
+    }
+
+    @Test
+    void dismissed_conflict_leaves_the_keys_refund_alone_and_does_not_come_back() {
+        String other = store.payment();
+        accept("T-8", payment, 1_000);
+        accept("T-8", other, 4_000);
+        var conflict = (UnpaidItem.Conflict) listed().getFirst().item();
+
+        assertThat(store.cancels.dismissRejected(key("T-8"), "ann", "a bug")).isFalse();
+        assertThat(requests.dismissConflict(SHOP, conflict, "ann", "a bug")).isTrue();
+        assertThat(requests.dismissConflict(SHOP, conflict, "ann", "a bug")).isFalse();
+
+        assertThat(accept("T-8", other, 4_000)).isInstanceOf(IntakeResult.Conflict.class);
+        assertThat(listed()).isEmpty();
+        assertThat(state("T-8")).isEqualTo(RefundState.READY);
+    }
+
+    @Test
+    void conflict_leaves_through_its_successor_or_a_refund_made_from_it() {
+        String second = store.payment();
+        String third = store.payment();
+        accept("T-8", payment, 1_000);
+        accept("T-8", second, 1_500);
+        accept("T-8", third, 1_500);
+        accept("T-9", second, 1_500);
+        assertThat(listed()).map(RejectedRequest::isPossiblySettled).containsExactly(true, false);
+
+        accept("T-8:again", second, 1_500);
+        assertThat(listed()).map(RejectedRequest::paymentId).containsExactly(third);
+        makeFrom(listed().getFirst().item(), "desk-1", third);
+
+        assertThat(listed()).isEmpty();
+        assertThat(state("T-8")).isEqualTo(RefundState.READY);
+    }
+
+    @Test
+    void invalid_request_under_a_used_key_is_a_conflict_unless_it_may_be_the_same_request() {
+        var malformed = new Rejected(RejectionCode.BODY_INVALID, "amount_minor: not an integer");
+        accept("T-8", payment, 1_000);
+
+        requests.record(key("T-8"), payment, null, null, malformed);
+        assertThat(listed()).isEmpty();
+        requests.record(key("T-8"), "order-2", null, null, malformed);
+
+        assertThat(listed())
+                .extracting(RejectedRequest::kind, RejectedRequest::paymentId)
+                .containsExactly(tuple(RejectedRequests.Kind.CONFLICT, "order-2"));
+    }
+
+    @Test
+    void conflict_leaves_once_its_payment_id_turns_out_to_mean_the_same_payment() {
+        accept("T-8", payment, 1_000);
+        requests.record(key("T-8"), "order-2", 1_000L, "EUR", UNAVAILABLE);
+        assertThat(listed()).hasSize(1);
+
+        store.rows.execute("UPDATE payments SET second_id = 'order-2' WHERE payment_id = '" + payment + "'");
+        requests.deleteResolved();
+
+        assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void conflicts_of_one_payment_are_capped() {
+        accept("T-8", payment, 1_000);
+        for (int minor = 1; minor <= RejectedRequests.MAX_PER_PAYMENT + 2; minor++) {
+            accept("T-8", payment, minor);
+        }
+
+        assertThat(requests.groups())
+                .extracting(RejectedRequests.Group::count, RejectedRequests.Group::isFull)
+                .containsExactly(tuple(RejectedRequests.MAX_PER_PAYMENT, true));
+    }
+
+    private void fail(String key) {
+        accept(key, payment, 1_500);
+        Fence fence = store.claimed(store.rows.jobId(key(key)));
+        store.begin(fence, NextAction.SEND);
+        store.storeResultWithoutResponse(fence, new Declined("card_gone"));
+        store.write(fence, new Decision.Fail("card_gone"));
+    }
+
+    private IntakeResult accept(String key, String paymentId, long minor) {
+        return store.refundIntake.accept(request(key, paymentId, minor));
+    }
+
+    private IntakeResult makeFrom(UnpaidItem item, String key, String paymentId) {
+        return store.refundIntake.madeFrom(item).accept(request(key, paymentId, 1_500), new Requester.Operator("ann"));
+    }
+
+    private static ValidRefundRequest request(String key, String paymentId, long minor) {
+        return StoreFixture.request(key, paymentId, new Money(minor, "EUR"));
+    }
+
+    private static RefundKey key(String key) {
+        return new RefundKey(SHOP, new OperationKey(key));
+    }
+
+    private static UnpaidItem item(String key) {
+        return new UnpaidItem.OfKey(new OperationKey(key));
+    }
+
+    private RefundState state(String key) {
+        return store.rows.job(store.rows.jobId(key(key))).getState();
+    }
+
+    private List<RejectedRequest> listed() {
+        return requests.list("", "", "", 0);
+    }
+
+    private List<String> refunds() {
+        List<OpenReview> entries = workList.page(null, WorkList.SortOrder.AGE, 0, 10);
+        Set<Long> possiblySettled = workList.possiblySettled(entries);
+        return entries.stream()
+                .map(it -> it.operationKey() + " " + it.cause()
+                        + (possiblySettled.contains(it.id()) ? ", possibly settled" : ""))
+                .toList();
+    }
+}
