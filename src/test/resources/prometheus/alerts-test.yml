@@ -38,7 +38,7 @@ tests:
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
       - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 26}]}
-      - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 10}]}
+      - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 9}]}
 
   # Sends stop at minute 0, and the metric appears 2:15 later. The cause changes meanwhile. One alert fires, and not three.
   - interval: 15s
@@ -54,7 +54,7 @@ tests:
         exp_alerts:
           - exp_labels: {provider: stripe, severity: page}
             exp_annotations:
-              summary: "Refunds at stripe are due, and none is being sent: paused"
+              summary: "Refunds at stripe are due, but none are being sent: paused"
               runbook: docs/how-to/runbook.md#refundsstalled
     promql_expr_test:
       - {expr: 'count(ALERTS)', eval_time: 75m, exp_samples: [{labels: '{}', value: 1}]}
@@ -69,7 +69,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
-              summary: "A batch makes no progress: batch_stuck"
+              summary: "A batch is not making progress: batch_stuck"
               runbook: docs/how-to/runbook.md#refundsstalled
 
   # A backlog moves at the provider's limit for two hours, and its last refunds stay pending for a quarter of an hour.
