@@ -8,6 +8,7 @@ import dev.refundfence.services.Processes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleaseCommandTest {
     private static final String COMMIT =
             "git add -A && git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qm a && ";
+
+    private static final String RECORD_DUMP =
+            "mkdir -p src/test/resources/releases/1.2.3 && echo a >src/test/resources/releases/1.2.3/database.sql && ";
 
     @TempDir
     private Path project;
@@ -44,14 +48,42 @@ class ReleaseCommandTest {
         assertThat(shell("echo '## 1.2.3' >CHANGELOG.md && sh .ci/release"))
                 .contains("not committed")
                 .endsWith("exit 1");
-        assertThat(shell(COMMIT + "sh .ci/release")).contains("--freeze").endsWith("exit 1");
+        assertThat(shell(COMMIT + "sh .ci/release"))
+                .contains("1.2.3 has no dump")
+                .endsWith("exit 1");
+        assertThat(shell(RECORD_DUMP + COMMIT + "sh .ci/release"))
+                .contains("--freeze")
+                .endsWith("exit 1");
         assertThat(shell("""
                 mkdir bin
-                echo histories/1.2.3/a.json >.ci/released.sha256
+                echo src/test/resources/releases/1.2.3/database.sql >.ci/released.sha256
                 echo 'exit 1' | tee bin/docker >bin/podman && chmod +x bin/*
                 """ + COMMIT + "PATH=$PWD/bin:$PATH sh .ci/release"))
                 .contains("--no-image")
                 .endsWith("exit 3");
+    }
+
+    @Test
+    void freeze_needs_dump_and_records_all_released_files() throws Exception {
+        List<String> files = List.of(
+                "engine/src/main/resources/db/migration/V3__a.sql",
+                "engine/src/main/resources/db/upgrade/V1__a.sql",
+                "ledger/src/main/resources/ledger/migration/V1__a.sql",
+                "workflows/src/test/resources/histories/a.json");
+        for (String file : files) {
+            Files.createDirectories(project.resolve(file).getParent());
+            Files.createFile(project.resolve(file));
+        }
+
+        assertThat(shell("sh .ci/release --freeze"))
+                .contains("1.2.3 has no dump")
+                .endsWith("exit 1");
+
+        assertThat(shell(RECORD_DUMP + "sh .ci/release --freeze")).endsWith("exit 0");
+        assertThat(project.resolve(".ci/released.sha256"))
+                .content()
+                .contains(files.subList(0, 3))
+                .contains("histories/1.2.3/a.json", "releases/1.2.3/database.sql");
     }
 
     @Test

@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Released migrations and workflow histories never change. Flyway would notice a changed migration too, but only at a
- * user's upgrade, because the tests begin with an empty database. {@code ReplayTest} replays the histories.
+ * Released migrations, workflow histories and dumps never change. {@code ReplayTest} replays the histories, and
+ * {@code UpgradeIT} upgrades the dumps.
  */
 class ReleasedFilesTest {
     @Test
-    void released_migrations_and_workflow_histories_are_unchanged() throws IOException {
+    void released_files_are_unchanged() throws IOException {
         List<String> released = Files.readAllLines(Folders.home().resolve(".ci/released.sha256"));
 
         assertThat(released).isNotEmpty();

@@ -36,6 +36,12 @@ public record OperatorProbe(Stack stack) {
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
+    public Response upload(String path, String csv) {
+        return IntakeClient.send(request(stack.operators().first(), path)
+                .header("Content-Type", "text/csv")
+                .POST(HttpRequest.BodyPublishers.ofString(csv)));
+    }
+
     public void pause(String provider) {
         changeControls(provider, "\"sends_paused\":true");
     }
