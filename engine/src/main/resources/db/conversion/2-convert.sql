@@ -32,9 +32,6 @@ WHERE j.state = 'cancelled';
 -- Only 0.1 rejected a request for a dispute. A repeated request is answered from one of two codes.
 UPDATE refund_jobs SET failure_code = 'balance_changed' WHERE rejected AND failure_code = 'payment_disputed';
 
--- The balance at the time of a rejection was not stored.
-UPDATE refund_transitions SET refundable_minor = 0 WHERE cause = 'rejected' AND reason = 'exceeds_refundable';
-
 
 -- Approvals and proposals -------------------------------------------------------------------------------------------
 

@@ -48,7 +48,7 @@ public final class Transitions {
 
     /**
      * The payment's refundable balance, in minor units, at the time when a refund was rejected as {@code exceeds_refundable}. Null for any
-     * other refund. Select this field from {@code refund_jobs}.
+     * other refund, and if the balance was not recorded. Select this field from {@code refund_jobs}.
      */
     public static Field<Long> refundableMinorAtRejection() {
         return DSL.when(

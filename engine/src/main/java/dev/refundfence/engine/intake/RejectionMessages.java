@@ -14,6 +14,7 @@ import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the error messages for rejected refund requests. They never include a refund's reason or metadata, so they are safe to log. */
 public final class RejectionMessages {
@@ -36,7 +37,13 @@ public final class RejectionMessages {
     }
 
     /** {@code refundableMinor} is the balance at the first rejection, so that a repeated request gets the same response. */
-    static Rejected exceedsRefundable(RefundJobsRecord rejected, long refundableMinor) {
+    static Rejected exceedsRefundable(RefundJobsRecord rejected, @Nullable Long refundableMinor) {
+        if (refundableMinor == null) {
+            return new Rejected(
+                    RejectionCode.EXCEEDS_REFUNDABLE,
+                    "amount_minor: this request was rejected because it exceeded the payment's refundable balance at the time."
+                            + " To refund a smaller amount, use a new key");
+        }
         String message = PaymentTables.asksForAll(rejected)
                 ? "all: the payment's refundable balance was zero"
                 : "amount_minor: you requested " + Jobs.amount(rejected) + ", but "

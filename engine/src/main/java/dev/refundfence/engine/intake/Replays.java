@@ -52,7 +52,7 @@ public final class Replays {
         if (RejectionCode.of(stored.getFailureCode()) == RejectionCode.BALANCE_CHANGED) {
             return RejectionMessages.balanceChangedEarlier();
         }
-        long leftMinor = sql.select(Transitions.refundableMinorAtRejection())
+        Long leftMinor = sql.select(Transitions.refundableMinorAtRejection())
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.ID.eq(stored.getId()))
                 .fetchSingle()

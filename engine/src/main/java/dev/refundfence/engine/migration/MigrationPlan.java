@@ -84,7 +84,8 @@ record MigrationPlan(DSLContext sql) {
     /** Runs the statements that are not done yet. */
     void run(Consumer<String> progress) {
         boolean isConversion = hasConversion();
-        for (Record step : sql.fetch("SELECT script, statements_done, table_before FROM migration_plan ORDER BY id")) {
+        List<Record> steps = sql.fetch("SELECT script, statements_done, table_before FROM migration_plan ORDER BY id");
+        for (Record step : steps) {
             String script = step.get(0, String.class);
             List<String> statements = Scripts.statements(script);
             int done = step.get(1, int.class);
@@ -93,7 +94,7 @@ record MigrationPlan(DSLContext sql) {
                 store(sql, script, ++done, null);
             }
             if (isConversion && done < statements.size()) {
-                progress.accept("converting: " + script);
+                progress.accept("converting the tables: step " + (steps.indexOf(step) + 1) + " of " + steps.size());
             }
             for (; done < statements.size(); done++) {
                 run(script, done, statements.get(done));

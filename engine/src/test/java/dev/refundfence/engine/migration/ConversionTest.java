@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchReports.Total;
 import dev.refundfence.engine.batch.BatchReports.WarnedLines;
@@ -14,6 +15,8 @@ import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.refund.IntakeResult;
+import dev.refundfence.refund.RejectionCode;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -149,6 +152,18 @@ class ConversionTest {
         assertThat(database.rows("""
                         SELECT operation_key, JSON_VALUE(request, '$.key.value'), refund_key
                         FROM batch_lines JOIN batch_verdicts USING (batch_id, line) WHERE batch_id = 6""")).containsExactly("ticket ticket ticket:again");
+    }
+
+    @Test
+    void repeated_rejection_claims_no_balance_because_none_was_stored() {
+        var repeat = StoreFixture.request("too-large", "too-large", new Money(3000, "EUR"));
+
+        assertThat(StoreFixture.intake(transactions, StoreFixture::contract).accept(repeat))
+                .isInstanceOfSatisfying(IntakeResult.Rejected.class, rejected -> {
+                    assertThat(rejected.code()).isEqualTo(RejectionCode.EXCEEDS_REFUNDABLE);
+                    assertThat(rejected.refundableMinor()).isNull();
+                    assertThat(rejected.message()).doesNotContain("zero");
+                });
     }
 
     @Test

@@ -8,7 +8,8 @@ INSERT INTO given VALUES
     (11, 'small-duplicate', NULL), (12, 'both-owed', NULL), (13, 'unanswered-duplicate', NULL), (14, 'failed-then-dashboard', NULL),
     (15, 'already-paid', NULL), (16, 'already-paid-reversed', NULL), (17, 'paid-twice-open', NULL), (18, 'paid-twice-accepted', NULL),
     (19, 'approved', NULL), (20, 'approval-outdated', NULL), (21, 'cancelled-by-batch', 1), (22, 'cancelled-by-caller', 1),
-    (23, 'mismatch-accepted', NULL), (24, 'voucher-proposed', NULL), (25, 'small-late-duplicate', NULL);
+    (23, 'mismatch-accepted', NULL), (24, 'voucher-proposed', NULL), (25, 'small-late-duplicate', NULL),
+    (26, 'too-large', NULL);
 
 INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id, currency, captured_minor, plain, created_at)
 SELECT 'shop', name, IF(name = 'webhook-gap', 'adyen', 'stripe'), 'acct', CONCAT('pi_', id), 'EUR', 10000, id < 11, '2026-01-01' FROM given;
@@ -64,6 +65,8 @@ UPDATE refund_jobs SET state = 'succeeded', provider_refund_id = CONCAT('re_', i
     closed_at = '2026-02-02', waits_for = NULL, next_run_at = NULL WHERE id IN (17, 18, 23);
 UPDATE refund_jobs SET state = 'cancelled', ended_unpaid = TRUE, closed_at = '2026-02-02', waits_for = NULL, next_run_at = NULL
 WHERE id IN (21, 22);
+UPDATE refund_jobs SET state = 'failed', refused = TRUE, failure_code = 'exceeds_refundable', closed_at = '2026-02-01', waits_for = NULL,
+    next_run_at = NULL WHERE id = 26;
 UPDATE payments p JOIN refund_jobs j USING (caller, payment_id) SET reserved_minor = 3000 WHERE closed_at IS NULL;
 
 -- Both approvals were given for a payment of the seller acct_1.
