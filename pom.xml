@@ -549,5 +549,11 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- This pom has no tests: the folder src/test/java beside it belongs to the module src. -->
+      <id>root</id>
+      <activation><file><exists>${basedir}/mvnw</exists></file></activation>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+    </profile>
   </profiles>
 </project>
