@@ -19,5 +19,11 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-core</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId></dependency>
+    <!-- The refund step is tested as a shop tests it: with the fake, in Temporal's test environment. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
