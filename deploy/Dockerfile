@@ -3,7 +3,7 @@
 FROM maven:3.10.2-eclipse-temurin-25@sha256:fdb6138e3d3600784c9e5f540d34d89c5c7c6074f80f611abd2c6025d9b81ef7 AS build
 WORKDIR /source
 COPY . .
-RUN mvn --batch-mode --no-transfer-progress -Dquick --projects src,ledger --also-make package
+RUN mvn --batch-mode --no-transfer-progress -Dquick --projects src,ledger,providers/fakes --also-make package
 
 FROM eclipse-temurin:25.0.5.1_2-jre-noble@sha256:2ec98aa522c472deadfd2b7c5b39bca680e33ef522a53a72f10789bdf89a6bb5
 ARG JAR=src/target/refunds-exec.jar

@@ -9,11 +9,32 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>refund-fence-fakes</artifactId>
-  <description>Fakes for the providers, for tests and the demo. Not part of production.</description>
+  <description>Fakes for the providers, for tests, the demo and the local stack. Not part of production.</description>
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- Reads requests. -->
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <finalName>fakes</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>repackage</id>
+            <goals><goal>repackage</goal></goals>
+            <configuration>
+              <!-- The plain jar stays a library; this one runs the fake Stripe in deploy/compose.fake-stripe.yml. -->
+              <classifier>exec</classifier>
+              <mainClass>dev.refundfence.fake.FakeStripeServer</mainClass>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

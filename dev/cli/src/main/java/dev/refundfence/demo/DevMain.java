@@ -56,6 +56,7 @@ public final class DevMain {
         List<String> production = List.copyOf(line.getSubcommands().keySet());
         line.addSubcommand(new Demo()).addSubcommand(new UpCommand(environment)).addSubcommand(new DownCommand());
         line.addSubcommand(new CommandLine(new TestPaymentCommand()).setCaseInsensitiveEnumValuesAllowed(true));
+        line.addSubcommand(new CommandLine(new FakeStripeCommand()).setCaseInsensitiveEnumValuesAllowed(true));
         line.addSubcommand(new CommandLine(new BenchCommand()).setCaseInsensitiveEnumValuesAllowed(true));
         // Removes and re-adds the production commands so that the help lists them last: it keeps the order of adding.
         for (String name : production) {

@@ -3,30 +3,40 @@ package dev.refundfence.demo;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.LocalStack;
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.fake.FakeStripeServer;
 import dev.refundfence.services.DetachedStack;
+import dev.refundfence.services.Folders;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.ServiceMissingException;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.StackPort;
 import dev.refundfence.services.StackState;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Starts the local stack (database, Temporal, ledger and application), by default in a background process that {@link DownCommand} ends. */
+/** Starts the local stack, by default in a background process that {@link DownCommand} ends. */
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
-        description = "Starts the local stack: MySQL, Temporal, the ledger and the application.",
+        description = "Starts the local stack: MySQL, Temporal, the ledger, a fake Stripe and the application.",
         footer =
                 "Data is kept in .cache/stack. Run the command again to print the addresses. To change ports or settings,"
                         + " see docs/reference/settings.md.")
@@ -52,7 +62,7 @@ final class UpCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         Progress progress = Progress.printingTo(System.out);
         Map<String, String> settings = testAccount == null ? Map.of() : testAccount.checkedSettings(environment);
         String request =
@@ -101,20 +111,50 @@ final class UpCommand implements Callable<Integer> {
 
     /** Runs until this process is terminated. The stack's shutdown hook then stops the services in order. */
     private int runInForeground(Progress progress, Map<String, String> settings, String request)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         StackPlan plan = StackPlan.persistent(LocalStack.folder()).with(settings);
         if (!hasLedger()) {
             plan = plan.withoutLedger();
         }
-        try (Stack stack = Stack.start(
-                progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStartup::migrate)) {
-            LoginFile.saveCallerFiles(LocalStack.folder(), stack);
-            printAddresses(stack.addresses(), System.out);
+        if (allInterfaces) {
+            plan = plan.with("SERVER_ADDRESS", "0.0.0.0");
+        }
+        boolean hasOwnStripe = plan.settings().containsKey("REFUNDS_PROVIDERS_STRIPE_API_KEY");
+        try (FakeStripeServer stripe = hasLedger() && !hasOwnStripe ? startFakeStripe(plan) : null;
+                Stack stack = Stack.start(
+                        progress,
+                        // The user's own settings win.
+                        stripe == null ? plan : plan.with(stripe.environment()).with(plan.settings()),
+                        DatabaseStartup::migrate)) {
+            Map<String, String> addresses = new LinkedHashMap<>(stack.addresses());
+            Map<String, String> variables = new HashMap<>();
+            if (stripe != null) {
+                addresses.put(FakeStripeCommand.ADDRESS, stripe.address().toString());
+                variables.put("FAKE_STRIPE_URL", stripe.address().toString());
+            }
+            LoginFile.saveCallerFiles(LocalStack.folder(), stack, variables);
+            printAddresses(addresses, System.out);
             request.lines().forEach(progress::say);
-            StackState.ofThisProcess(stack.addresses()).save(LocalStack.folder());
+            StackState.ofThisProcess(addresses).save(LocalStack.folder());
             new CountDownLatch(1).await();
             return ExitStatus.SUCCESS;
         }
+    }
+
+    private static FakeStripeServer startFakeStripe(StackPlan plan) throws IOException {
+        int port = plan.port(StackPort.FAKE_STRIPE);
+        if (Ports.isBusy(port)) {
+            throw new ServiceMissingException("another program is using port " + port
+                    + " (fake stripe). Stop that program, or move the stack to free ports with: "
+                    + Stream.of(StackPort.values())
+                            .map(name -> name.variable() + "=0")
+                            .collect(Collectors.joining(" "))
+                    + " ./refunds up");
+        }
+        return new FakeStripeServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                Folders.createPrivate(plan.folder()).resolve("fake-stripe.jsonl"),
+                URI.create("http://127.0.0.1:" + plan.port(StackPort.APPLICATION) + "/webhooks/stripe"));
     }
 
     private static void printLoginHints(Progress progress, StackState stack) {
@@ -127,6 +167,10 @@ final class UpCommand implements Callable<Integer> {
         if (stack.addresses().containsKey("ledger")) {
             progress.say(
                     "to create a payment to refund, run ./refunds test-payment order-1001 (see docs/tutorial/first-refund.md)");
+        }
+        if (stack.addresses().containsKey(FakeStripeCommand.ADDRESS)) {
+            progress.say(
+                    "to test pending refunds, returns and disputes, use ./refunds fake-stripe (see docs/how-to/test-your-service.md)");
         }
         progress.say("log in at the desk as 'operator', or as 'second-operator' to approve that operator's proposals");
     }

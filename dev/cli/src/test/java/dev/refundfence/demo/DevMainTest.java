@@ -36,7 +36,7 @@ class DevMainTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"demo", "up", "down", "test-payment", "bench", "ledger"})
+    @ValueSource(strings = {"demo", "up", "down", "test-payment", "fake-stripe", "bench", "ledger"})
     void every_command_has_help_text_and_is_listed_in_the_launcher_script(String command) throws IOException {
         assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
@@ -89,7 +89,17 @@ class DevMainTest {
     @Test
     void help_and_completion_list_all_commands() {
         assertThat(DevMain.commandLine(Map.of()).getSubcommands().keySet())
-                .startsWith("demo", "up", "down", "test-payment", "bench", "migrate", "serve", "ledger", "submit");
+                .startsWith(
+                        "demo",
+                        "up",
+                        "down",
+                        "test-payment",
+                        "fake-stripe",
+                        "bench",
+                        "migrate",
+                        "serve",
+                        "ledger",
+                        "submit");
         assertThat(run("generate-completion")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("complete", "ledger", "serve");
     }

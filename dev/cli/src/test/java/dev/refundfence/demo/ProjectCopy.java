@@ -36,7 +36,7 @@ record ProjectCopy(Path folder, int shopPort) {
         copy.run("""
                 chmod +x refunds
                 mkdir -p .cache '%1$s/.cache/conda-forge'
-                for shared in .mvn docker-compose.yml src .cache/conda-forge; do ln -s '%1$s'/$shared $shared; done
+                for shared in .mvn docker-compose.yml src ledger dev .cache/conda-forge; do ln -s '%1$s'/$shared $shared; done
                 """.formatted(Folders.home()));
         return copy;
     }

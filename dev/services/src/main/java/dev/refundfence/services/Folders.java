@@ -53,7 +53,7 @@ public final class Folders {
     }
 
     /** Creates the folder if necessary and restricts it to its owner. */
-    static Path createPrivate(Path folder) {
+    public static Path createPrivate(Path folder) {
         try {
             return Files.setPosixFilePermissions(create(folder), PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {

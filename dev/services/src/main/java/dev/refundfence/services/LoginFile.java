@@ -68,8 +68,11 @@ public final class LoginFile {
         return folder.resolve("starter.properties");
     }
 
-    /** Writes {@link #starterSettings} and {@link #callerScript}. It also creates a schema for the example shop, and exports its login. */
-    public static void saveCallerFiles(Path folder, Stack stack) {
+    /**
+     * Writes {@link #starterSettings} and {@link #callerScript}, which also exports {@code moreVariables}. It creates a schema for the
+     * example shop, and exports its login.
+     */
+    public static void saveCallerFiles(Path folder, Stack stack, Map<String, String> moreVariables) {
         Folders.write(
                 recreateOwnerOnly(starterSettings(folder)),
                 "refund-fence.url=%s\nrefund-fence.caller=%s\nrefund-fence.secret=%s\n"
@@ -93,11 +96,21 @@ public final class LoginFile {
                 shop.migrationUser(),
                 "SHOP_DB_PASSWORD",
                 shop.migrationPassword()));
-        Folders.write(
-                recreateOwnerOnly(callerScript(folder)),
-                variables.entrySet().stream()
-                        .map(variable -> "export " + variable.getKey() + "='" + variable.getValue() + "'\n")
-                        .collect(Collectors.joining()));
+        variables.putAll(moreVariables);
+        String exports = variables.entrySet().stream()
+                .map(variable -> "export " + variable.getKey() + "=" + quoted(variable.getValue()) + "\n")
+                .collect(Collectors.joining());
+        // At the end of the PATH, so that it hides none of the user's programs.
+        String path = stack.temporal()
+                .downloadedCli()
+                .map(cli -> "export PATH=\"$PATH\":"
+                        + quoted("" + cli.toAbsolutePath().getParent()) + "\n")
+                .orElse("");
+        Folders.write(recreateOwnerOnly(callerScript(folder)), exports + path);
+    }
+
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** The saved environment variables with the URL and login of the ledger's database. */

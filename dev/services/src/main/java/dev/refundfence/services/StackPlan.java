@@ -89,10 +89,16 @@ public record StackPlan(
     }
 
     boolean uses(StackPort port) {
-        return hasLedger || (port != StackPort.LEDGER && port != StackPort.LEDGER_MANAGEMENT);
+        return switch (port) {
+            case LEDGER, LEDGER_MANAGEMENT -> hasLedger;
+            // The command up starts the fake itself, before the stack.
+            case FAKE_STRIPE -> false;
+            default -> true;
+        };
     }
 
-    int port(StackPort port) {
+    /** The port of this service on the loopback address. */
+    public int port(StackPort port) {
         return ports.getOrDefault(port, port.defaultPort());
     }
 }

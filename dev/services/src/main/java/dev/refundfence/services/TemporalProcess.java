@@ -20,11 +20,14 @@ final class TemporalProcess implements ServerControl {
     /** Settings of the Go runtime that trade memory, up to 2 GiB, for fewer garbage collections. */
     static final Map<String, String> GO_ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
 
+    final Path program;
+
     private final ChildProcess.Command command;
     private final int port;
     private @Nullable ChildProcess child;
 
-    private TemporalProcess(ChildProcess.Command command, int port) {
+    private TemporalProcess(Path program, ChildProcess.Command command, int port) {
+        this.program = program;
         this.command = command;
         this.port = port;
     }
@@ -38,7 +41,8 @@ final class TemporalProcess implements ServerControl {
             commandLine.addAll(List.of("--db-filename", "" + options.folder().resolve("temporal.db")));
         }
         Path log = Folders.create(options.folder()).resolve("temporal.log");
-        var process = new TemporalProcess(new ChildProcess.Command("temporal", commandLine, GO_ENVIRONMENT, log), port);
+        var process = new TemporalProcess(
+                program, new ChildProcess.Command("temporal", commandLine, GO_ENVIRONMENT, log), port);
         process.start();
         return new TemporalServer(
                 "127.0.0.1:" + port, options.withUi() ? "http://127.0.0.1:" + uiPort : null, source, process);

@@ -1,5 +1,6 @@
 package dev.refundfence.services;
 
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -91,6 +92,13 @@ public final class TemporalServer implements AutoCloseable {
     /** The address of the web UI, empty where there is none. */
     public Optional<String> uiUrl() {
         return Optional.ofNullable(uiUrl);
+    }
+
+    /** The path of Temporal's command-line tool, if we downloaded it to run this server. */
+    Optional<Path> downloadedCli() {
+        return source != ServerSource.PATH && control instanceof TemporalProcess process
+                ? Optional.of(process.program)
+                : Optional.empty();
     }
 
     /** Ends the server without warning, as a crash does. */

@@ -74,6 +74,8 @@ class ComposeTest {
                 .map(port -> port.replaceFirst(":\\d+$", ""))
                 .collect(Collectors.toCollection(TreeSet::new));
         Set<String> wanted = Arrays.stream(StackPort.values())
+                // It is in deploy/compose.fake-stripe.yml.
+                .filter(port -> port != StackPort.FAKE_STRIPE)
                 .map(port -> "127.0.0.1:${" + port.variable() + ":-" + port.defaultPort() + "}")
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(shown).isEqualTo(wanted);

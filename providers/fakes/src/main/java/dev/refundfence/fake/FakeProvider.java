@@ -258,7 +258,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
                         : refund);
     }
 
-    private Refund changeStatusAndPublishEvent(Refund refund, String status) {
+    final Refund changeStatusAndPublishEvent(Refund refund, String status) {
         onRefundChanged(refund.withStatus(status));
         return refund.withStatus(status);
     }
@@ -345,20 +345,24 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
             Request request = Request.of(exchange);
             Response response = answer(request);
             exchangeListener.accept(request, response);
-            if (response.status() > 0) {
-                byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
-                exchange.getResponseHeaders().set("Content-Type", contentType());
-                if (response.replayed()) {
-                    exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
-                }
-                exchange.sendResponseHeaders(response.status(), bytes.length);
-                exchange.getResponseBody().write(bytes);
+            send(exchange, response);
+        }
+    }
+
+    final void send(HttpExchange exchange, Response response) throws IOException {
+        if (response.status() > 0) {
+            byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", contentType());
+            if (response.replayed()) {
+                exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
             }
+            exchange.sendResponseHeaders(response.status(), bytes.length);
+            exchange.getResponseBody().write(bytes);
         }
     }
 
     // Listeners run outside the lock, because they may call this server.
-    private Response answer(Request request) {
+    final Response answer(Request request) {
         if (failsAtGateway.test(request)) {
             return Response.BAD_GATEWAY;
         }
