@@ -30,5 +30,5 @@ updates:
     schedule: {interval: monthly}
 
   - package-ecosystem: npm
-    directory: /examples/node
+    directories: [/examples/node, /examples/typescript]
     schedule: {interval: monthly}

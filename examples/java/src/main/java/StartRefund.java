@@ -1,29 +1,30 @@
-import dev.refundfence.workflow.contract.RefundRequest;
-import dev.refundfence.workflow.contract.RefundResult;
-import dev.refundfence.workflow.contract.RefundWorkflow;
-import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Money;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.net.URI;
+import java.time.Duration;
 
-/** Starts a refund with a typed stub, and prints its outcome. It connects to {@code TEMPORAL_ADDRESS}. */
+/** Starts a refund's workflow from ordinary code, and prints its outcome. It reads the variables of caller.env. */
 public class StartRefund {
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws Exception {
         WorkflowClient temporal = WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(System.getenv("TEMPORAL_ADDRESS")).build()));
+        URI address = URI.create(System.getenv("REFUND_FENCE_URL"));
+        String secret = System.getenv("REFUND_FENCE_SECRET");
 
-        String key = "RMA-103";
-        RefundWorkflow refund = temporal.newWorkflowStub(RefundWorkflow.class, WorkflowOptions.newBuilder()
-                .setTaskQueue("refunds")
-                .setWorkflowId("refund/shop/" + key)
-                .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
-                .build());
-        RefundResult result = refund.run(RefundRequest.of("shop", key, "order-4711", 1000, "EUR"));
-        if (!result.operationKey().equals(key)) {
-            throw new IllegalStateException("This result belongs to another key. Start the workflow again.");
+        RefundClient refunds = new TemporalRefundClient(temporal, address, "shop", secret);
+        Acceptance answer = refunds.request(new NewRefund("RMA-103", "order-4711", new Money(1_000, "EUR")));
+        if (!answer.isAccepted()) {
+            throw new IllegalStateException(answer.toString());
         }
-        System.out.println(result.state() + ": " + result.message());
+        Refund refund = refunds.await("RMA-103", Duration.ofMinutes(5));
+        System.out.println(refund.state() + ": " + refund.paidAmount());
     }
 }

@@ -96,14 +96,15 @@ class DocumentationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "newWorkflowStub, java/src/main/java/StartRefund.java",
-        "newChildWorkflowStub, java/src/main/java/StartAsChild.java",
-        "execute_workflow, python/start_workflow.py"
+        "start-a-workflow, RefundStep.activities, java/src/main/java/ReturnsWorker.java",
+        "start-a-workflow, RefundStep.run, java/src/main/java/ReturnWorkflowImpl.java",
+        "start-a-workflow, signalWithStart, java/src/main/java/BankReturns.java",
+        "start-a-workflow, TemporalRefundClient, java/src/main/java/StartRefund.java",
+        "start-a-workflow, execute_workflow, python/start_workflow.py",
+        "test-your-service, TestWorkflowEnvironment, java/src/test/java/ReturnWorkflowTest.java"
     })
-    void guide_examples_match_tested_code(String call, String example) throws IOException {
-        assertThat(HOME.resolve("examples/" + example))
-                .content()
-                .containsIgnoringWhitespaces(Guide.block("start-a-workflow", call));
+    void guide_examples_match_tested_code(String page, String call, String example) throws IOException {
+        assertThat(HOME.resolve("examples/" + example)).content().containsIgnoringWhitespaces(Guide.block(page, call));
     }
 
     @ParameterizedTest
@@ -116,11 +117,11 @@ class DocumentationTest {
     }
 
     @Test
-    void readme_and_workflow_guide_show_same_start_command() throws IOException {
-        String commands = Guide.block("start-a-workflow", "temporal workflow start");
+    void readme_and_workflow_guide_show_same_request() throws IOException {
+        String commands = Guide.block("start-a-workflow", "execute-update-with-start");
 
         assertThat(HOME.resolve("README.md"))
                 .content()
-                .contains(commands.substring(0, commands.indexOf("temporal workflow result")));
+                .contains(commands.lines().findFirst().orElseThrow(), "--update-name accept");
     }
 }

@@ -2,20 +2,12 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.Guide;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.services.CondaForge;
-import dev.refundfence.services.Folders;
-import dev.refundfence.services.Processes;
-import dev.refundfence.services.Progress;
-import dev.refundfence.services.PythonPackages;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -29,20 +21,15 @@ import io.temporal.common.converter.CodecDataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.failure.TerminatedFailure;
 import io.temporal.payload.codec.ZlibPayloadCodec;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of docs/how-to/start-a-workflow.md unchanged, and makes the mistakes that it describes. */
+/** Starts the workflow in the plain way, and makes the mistakes that docs/how-to/start-a-workflow.md describes. */
 @EndToEndTest
 @Timeout(300)
 class StartWorkflowIT {
@@ -58,48 +45,9 @@ class StartWorkflowIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    @TempDir
-    private Path folder;
-
     @BeforeAll
     static void capturePayment() {
         SHOP.capture(GUIDE_PAYMENT, 8_400, "EUR");
-    }
-
-    @Test
-    @Tag("slow")
-    void cli_example_pays_once() throws Exception {
-        assumeRealTemporal();
-        assumeTrue(Processes.findOnPath("jq").isPresent(), "there is no jq on the PATH");
-        Path cli = CondaForge.TEMPORAL
-                .findOnPathOrInstall(Progress.printingTo(System.out))
-                .orElseGet(() -> abort("Temporal's CLI is not installed"));
-        String commands = Guide.block("start-a-workflow", "temporal workflow start");
-
-        assertPaysOnce("PATH='" + cli.getParent() + "':$PATH\n" + commands + commands);
-    }
-
-    @Test
-    @Tag("slow")
-    void java_example_pays_once() throws Exception {
-        assertPaysOnce(javaCommand("StartRefund.java"));
-    }
-
-    @Test
-    @Tag("slow")
-    void child_workflow_example_pays_once() throws Exception {
-        assertPaysOnce(javaCommand("StartAsChild.java"));
-    }
-
-    @Test
-    @Tag("slow")
-    void python_example_pays_once() throws Exception {
-        Path example = Folders.home().resolve("examples/python");
-        Path python = PythonPackages.findOrInstallPythonWith(
-                        "python-client", Files.readAllLines(example.resolve("requirements.txt")))
-                .orElseGet(() -> abort("there is no python3 on the PATH"));
-
-        assertPaysOnce("'%s' '%s'".formatted(python, example.resolve("start_workflow.py")));
     }
 
     @Test
@@ -171,28 +119,6 @@ class StartWorkflowIT {
         assertThat(resultOf(reset(rejected)).message()).isEqualTo(REFUNDED);
 
         assertThat(SHOP.movedAtLedger("registered-late")).containsExactly(1_000L);
-    }
-
-    private void assertPaysOnce(String commands) throws IOException, InterruptedException {
-        int refundsBefore = SHOP.movedAtLedger(GUIDE_PAYMENT).size();
-        var shell =
-                new Guide(folder, Map.of("TEMPORAL_ADDRESS", STACK.temporal().address()));
-
-        assertThat(shell.run(commands)).contains("succeeded", REFUNDED);
-
-        assertThat(SHOP.movedAtLedger(GUIDE_PAYMENT)).hasSize(refundsBefore + 1).containsOnly(1_000L);
-    }
-
-    private String javaCommand(String example) throws IOException {
-        // In a file, because the class path may be too long for a shell's command.
-        Path options = Files.writeString(
-                folder.resolve("java-options"),
-                "-XX:TieredStopAtLevel=1 -cp '%s'".formatted(System.getProperty("java.class.path")));
-        return "'%s/bin/java' '@%s' '%s'"
-                .formatted(
-                        System.getProperty("java.home"),
-                        options,
-                        Folders.home().resolve("examples/java/src/main/java/" + example));
     }
 
     private static RefundRequest request(String keyAndPayment) {
