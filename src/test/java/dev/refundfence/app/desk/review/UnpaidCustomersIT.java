@@ -58,7 +58,7 @@ class UnpaidCustomersIT {
         String form = ann.page.url().substring(scene.stack.applicationUrl().length());
         assertThat(ann.type("Amount to refund, in EUR", "10").press("Refund").text())
                 .contains("stays in the inbox");
-        assertThat(ann.open(form).press("Refund").assertAccessible().text())
+        assertThat(ann.follow("Back").press("Refund").assertAccessible().text())
                 .contains("Refund €30.00?", "The item rma-901 leaves the inbox");
         confirmAndApprove();
 
