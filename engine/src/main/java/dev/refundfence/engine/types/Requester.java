@@ -18,9 +18,7 @@ public sealed interface Requester {
     boolean isApproved();
 
     /** Whether the inbox has one item for all of this requester's failed refunds, instead of one for each. */
-    default boolean listsOwnFailures() {
-        return this instanceof Batch;
-    }
+    boolean listsOwnFailures();
 
     /** The caller itself. All refunds that a caller requests one by one share this requester. */
     record Shop() implements Requester {
@@ -37,6 +35,11 @@ public sealed interface Requester {
 
         @Override
         public boolean isApproved() {
+            return false;
+        }
+
+        @Override
+        public boolean listsOwnFailures() {
             return false;
         }
     }
@@ -58,6 +61,11 @@ public sealed interface Requester {
         public boolean isApproved() {
             return false;
         }
+
+        @Override
+        public boolean listsOwnFailures() {
+            return false;
+        }
     }
 
     /**
@@ -76,6 +84,11 @@ public sealed interface Requester {
         @Override
         public @Nullable String operatorName() {
             return uploadedBy;
+        }
+
+        @Override
+        public boolean listsOwnFailures() {
+            return true;
         }
     }
 }
