@@ -2,6 +2,7 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.workflow.parent.RefundStep;
 import dev.refundfence.workflow.parent.RefundStep.OnCancel;
+import dev.refundfence.workflow.parent.RefundStepOutcome.TakenOver;
 import dev.refundfence.workflow.parent.RefundStepOutcome;
 import dev.refundfence.workflow.parent.RefundStepOutcome.Cancelled;
 import dev.refundfence.workflow.parent.RefundStepOutcome.Failed;
@@ -30,7 +31,7 @@ public class ReturnWorkflowImpl implements ReturnWorkflow {
                 case PaidAnotherWay _ -> mailer.email("customer", returnId, "You have already received your money");
                 case Cancelled _ -> mailer.email("customer", returnId, "Your refund was cancelled");
                 case Failed _, Returned _, Rejected _ -> mailer.email("support", returnId, "Not paid: " + outcome);
-                case KeyReused _, Lost _ -> mailer.email("support", returnId, "Check before you pay: " + outcome);
+                case TakenOver _, KeyReused _, Lost _ -> mailer.email("support", returnId, "Check first: " + outcome);
             }
         }).run();
     }

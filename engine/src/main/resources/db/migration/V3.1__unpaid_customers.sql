@@ -1,8 +1,13 @@
--- Version 0.4.0: every customer who is owed money and was not paid is in the inbox. Version 0.3.0 keeps running on this schema.
+-- Version 0.4.0: every customer who is owed money and was not paid is in the inbox.
+-- Version 0.3.0 starts on this schema. The changelog says what to do if it runs after 0.4.0, which stores new codes in rejected_requests.
 -- The conventions of V3__baseline.sql apply.
 
--- The operation key of the inbox item from which an operator made this refund (UnpaidItems); null for any other refund.
+-- The operation key of the inbox item whose place this refund took (UnpaidItems); null for any other refund.
 ALTER TABLE refund_jobs ADD COLUMN made_from_key VARCHAR(128) NULL;
+
+-- True if the refund was stored as cancelled, because operators had dismissed its request or made a refund from it. This is not a
+-- failure_code, because a file may pay a refund again that was cancelled with a code (SuccessorKeys).
+ALTER TABLE refund_jobs ADD COLUMN taken_over BOOLEAN NOT NULL DEFAULT FALSE;
 
 -- Requests whose key already belongs to a different refund (ConflictingRequests). They are not in rejected_requests, because one key can
 -- have several, and because a row there ends when its key is taken. The columns mean the same in both tables.

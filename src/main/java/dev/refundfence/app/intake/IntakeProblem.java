@@ -25,7 +25,7 @@ enum IntakeProblem implements ProblemCode {
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
     /**
      * You or an operator cancelled the refund with this idempotency key, so it will never be paid. Treat the refund as cancelled, and stop
-     * retrying.
+     * retrying. If {@code detail} contains {@code taken_over}, operators may have refunded the customer under another key.
      */
     OPERATION_KEY_CANCELLED(422, "Operation key cancelled"),
     /**

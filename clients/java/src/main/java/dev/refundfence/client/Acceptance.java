@@ -1,6 +1,7 @@
 package dev.refundfence.client;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Takeover;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,11 @@ public sealed interface Acceptance {
         /** Creates a rejection without a refundable balance. */
         public Rejected(String code, String message) {
             this(code, message, null);
+        }
+
+        /** Whether operators have {@linkplain Takeover taken the request over}, and may have refunded the customer under another key. */
+        public boolean wasTakenOver() {
+            return code.equals("operation_key_cancelled") && message.contains(Takeover.CODE);
         }
     }
 

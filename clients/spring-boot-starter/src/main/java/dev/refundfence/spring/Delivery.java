@@ -8,6 +8,7 @@ import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
+import dev.refundfence.core.Takeover;
 import dev.refundfence.spring.Outbox.Claim;
 import java.time.Duration;
 import java.util.Collections;
@@ -158,7 +159,7 @@ final class Delivery {
         } else if (result instanceof Acceptance.Rejected rejected
                 && rejected.code().equals("operation_key_cancelled")) {
             // TemporalRefundClient has already confirmed this code over HTTP.
-            notifyOfOutcome(claim, cancelledRefund(request), null);
+            notifyOfOutcome(claim, cancelledRefund(request, rejected.wasTakenOver() ? Takeover.CODE : null), null);
         } else if (result instanceof Acceptance.Rejected rejected) {
             handleRejection(claim, new Rejection(request, rejected.code(), rejected.message()), true);
         } else if (result instanceof Acceptance.Deferred deferred) {
@@ -198,7 +199,7 @@ final class Delivery {
     }
 
     /** Builds the outcome of a request that was never stored. The amount is zero if the request was for the whole remaining balance. */
-    private static Refund cancelledRefund(NewRefund request) {
+    private static Refund cancelledRefund(NewRefund request, @Nullable String code) {
         var withoutPayment = new NewRefund(
                 request.key(),
                 request.paymentId(),
@@ -210,7 +211,7 @@ final class Delivery {
                 request.all(),
                 null,
                 request.providerFields());
-        return new Refund(withoutPayment, Refund.State.CANCELLED, null, null, null, null);
+        return new Refund(withoutPayment, Refund.State.CANCELLED, null, null, code, null);
     }
 
     /**

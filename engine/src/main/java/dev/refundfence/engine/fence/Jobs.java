@@ -8,6 +8,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.ReportedFailureCode;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.WaitsFor;
@@ -134,6 +135,7 @@ public final class Jobs {
         String reason = row.getReviewReason() == null
                 ? row.getPendingReason()
                 : row.getReviewReason().word();
+        String failureCode = ReportedFailureCode.of(row);
         return new RefundStatus(
                 row.getId(),
                 row.getProvider(),
@@ -146,7 +148,7 @@ public final class Jobs {
                 row.getState().isClosed() || row.getWaitsFor() == null
                         ? null
                         : row.getWaitsFor().word(),
-                row.getFailureCode() == null ? reason : row.getFailureCode(),
+                failureCode == null ? reason : failureCode,
                 row.getProviderRefundId(),
                 moved(row),
                 row.getBatchId());

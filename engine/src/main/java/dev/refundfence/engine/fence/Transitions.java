@@ -141,9 +141,8 @@ public final class Transitions {
             // An approver who rejects a refund needs no reminder, unless that refund has taken the place of an item.
             case CANCELLED -> {
                 boolean isRejected = ProposalStatus.REJECTED.word().equals(row.getFailureCode());
-                yield requester instanceof Requester.Operator
-                                && wasOpen
-                                && (!isRejected || row.getMadeFromKey() != null)
+                boolean replacesItem = row.getMadeFromKey() != null && !requester.listsOwnFailures();
+                yield wasOpen && (replacesItem || (requester instanceof Requester.Operator && !isRejected))
                         ? WaitsFor.Simple.UNPAID
                         : null;
             }

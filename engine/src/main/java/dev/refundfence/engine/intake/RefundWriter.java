@@ -88,8 +88,9 @@ record RefundWriter(
                 return TransactionResult.rollBack(RejectionMessages.itemHasLeftInbox());
             }
             row.setMadeFromKey(madeFrom.key().value());
+        } else {
+            row.setMadeFromKey(UnpaidItems.closePredecessor(payment, row));
         }
-        UnpaidItems.closePredecessors(payment, row);
 
         row.setSeenMinor(seenMinor.getAsLong());
         if (row.getAmountMinor() > StoredPayment.of(payment.row()).refundableMinor()) {
@@ -161,6 +162,7 @@ record RefundWriter(
             return TransactionResult.rollBack(repeat);
         }
 
+        row.setTakenOver(RejectedRequests.isTakenOver(payment.sql, request.key()));
         Transitions.insert(payment, row, TransitionCause.CANCELLED);
         // If this key was paid by a send that the database has since lost, operators get a case.
         LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
@@ -274,6 +276,7 @@ record RefundWriter(
         row.setBulk(request.extras().bulk());
         row.setSendsMetadata(false);
         row.setWithoutReversal(false);
+        row.setTakenOver(false);
         row.setNamedByProviderPaymentId(
                 request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
         row.setProvider(payment.row().getProvider());

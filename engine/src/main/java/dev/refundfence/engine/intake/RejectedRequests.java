@@ -2,6 +2,7 @@ package dev.refundfence.engine.intake;
 
 import static dev.refundfence.engine.schema.Tables.CONFLICTING_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
+import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REJECTED_REQUESTS;
@@ -12,6 +13,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Takeover;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
@@ -79,6 +81,10 @@ public final class RejectedRequests {
     private static final Rejected KEY_CANCELLED = new Rejected(
             RejectionCode.OPERATION_KEY_CANCELLED,
             "operation_key: this key was cancelled, so no refund will ever be paid under it. Do not retry this request");
+    private static final Rejected KEY_TAKEN_OVER = new Rejected(
+            RejectionCode.OPERATION_KEY_CANCELLED,
+            KEY_CANCELLED.message() + ". Operators took it over (" + Takeover.CODE
+                    + "), and may have refunded the customer under another key");
 
     private static final Condition HAS_SAME_KEY = OPERATION_KEYS
             .CALLER
@@ -215,7 +221,7 @@ public final class RejectedRequests {
                     .fetchOne();
             if (takenKey != null) {
                 return takenKey.value1() == null
-                        ? TransactionResult.rollBack(KEY_CANCELLED)
+                        ? TransactionResult.rollBack(isTakenOver(sql, key) ? KEY_TAKEN_OVER : KEY_CANCELLED)
                         : recordIfConflict(sql, key, row, rejection);
             }
             // A listed request always gets its latest code. Otherwise it could seem to wait, although it is rejected.
@@ -229,6 +235,16 @@ public final class RejectedRequests {
             insertOrUpdate(sql, row);
             return TransactionResult.commit(rejection);
         });
+    }
+
+    /** Whether this key's tombstone comes from an operator who dismissed its request, or made a refund from it. */
+    static boolean isTakenOver(DSLContext sql, RefundKey tombstone) {
+        return sql.fetchExists(DSL.selectOne()
+                .from(OPERATOR_ACTIONS.forceIndex("ix_operator_actions_refund"))
+                .where(OPERATOR_ACTIONS.OPERATION_KEY.eq(
+                        tombstone.operationKey().value()))
+                .and(OPERATOR_ACTIONS.CALLER.eq(tombstone.caller().value()))
+                .and(OPERATOR_ACTIONS.ACTION.eq(OperatorActions.Kind.DISMISS_REQUEST.word())));
     }
 
     private static TransactionResult<Rejected> recordIfConflict(

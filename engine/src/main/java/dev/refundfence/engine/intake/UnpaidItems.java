@@ -19,8 +19,11 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.engine.types.WaitsFor;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a new refund takes an {@link UnpaidItem} out of the inbox. Only the item's successor, or a refund that an operator makes from
@@ -50,34 +53,50 @@ public final class UnpaidItems {
         return payment.getReservedMinor() + payment.getRefundedMinor() + payment.getExternalMinor() > 0;
     }
 
-    /** Removes the payment's items that this new refund is a successor of, unless they are for a larger amount. */
-    static void closePredecessors(LockedPayment payment, RefundJobsRecord refund) {
+    /** An item that a new refund of its payment is large enough to pay. {@code close} returns false if the item has just left the inbox. */
+    private record Candidate(String key, long amountMinor, BooleanSupplier close) {}
+
+    /**
+     * Removes one item that this new refund is a successor of: the largest that it pays in full. For example, requests for 20.00 and 30.00
+     * conflict under T-8, and T-8:again for 30.00 leaves the 20.00 in the inbox. Between equal amounts, the newest failed refund goes first.
+     *
+     * @return the item's key; null if no item was removed
+     */
+    static @Nullable String closePredecessor(LockedPayment payment, RefundJobsRecord refund) {
         if (!refund.getOperationKey().endsWith(SUCCESSOR_SUFFIX)) {
-            return;
+            return null;
         }
+        Candidate largest = Stream.concat(unpaidRefunds(payment, refund).stream(), conflicts(payment, refund).stream())
+                .filter(item -> isSuccessor(refund, item.key()))
+                .reduce((first, next) -> next.amountMinor() > first.amountMinor() ? next : first)
+                .orElse(null);
+        return largest != null && largest.close().getAsBoolean() ? largest.key() : null;
+    }
+
+    private static List<Candidate> unpaidRefunds(LockedPayment payment, RefundJobsRecord refund) {
         DSLContext sql = payment.sql;
-        sql
-                .select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY)
+        return sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.CALLER.eq(refund.getCaller()), REFUND_JOBS.PAYMENT_ID.eq(refund.getPaymentId()))
                 .and(REFUND_JOBS.SUMMED.eq(false))
                 .and(REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
                 .and(REFUND_JOBS.AMOUNT_MINOR.le(refund.getAmountMinor()))
-                .fetch()
-                .stream()
-                .filter(unpaid -> isSuccessor(refund, unpaid.value2()))
-                .forEach(unpaid -> Jobs.markHandled(sql, unpaid.value1()));
-        sql
-                .selectFrom(CONFLICTING_REQUESTS)
+                .orderBy(REFUND_JOBS.ID.desc())
+                .fetch(row -> new Candidate(row.value2(), row.value3(), () -> Jobs.markHandled(sql, row.value1())));
+    }
+
+    private static List<Candidate> conflicts(LockedPayment payment, RefundJobsRecord refund) {
+        DSLContext sql = payment.sql;
+        return sql.selectFrom(CONFLICTING_REQUESTS)
                 .where(ConflictingRequests.IS_OPEN, CONFLICTING_REQUESTS.CALLER.eq(refund.getCaller()))
                 .and(CONFLICTING_REQUESTS.PAYMENT_ID.in(idsOf(payment)))
                 .and(CONFLICTING_REQUESTS.CURRENCY.eq(refund.getCurrency()))
                 .and(CONFLICTING_REQUESTS.AMOUNT_MINOR.le(refund.getAmountMinor()))
-                .fetch()
-                .stream()
-                .filter(conflict -> isSuccessor(refund, conflict.getOperationKey()))
-                .forEach(conflict -> ConflictingRequests.close(
-                        sql, conflict.getCaller(), conflict.getOperationKey(), conflict.getRequestHash()));
+                .fetch(row -> new Candidate(
+                        row.getOperationKey(),
+                        Objects.requireNonNull(row.getAmountMinor()),
+                        () -> ConflictingRequests.close(
+                                sql, row.getCaller(), row.getOperationKey(), row.getRequestHash())));
     }
 
     private static boolean isSuccessor(RefundJobsRecord refund, String key) {

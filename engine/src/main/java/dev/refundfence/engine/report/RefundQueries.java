@@ -15,6 +15,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.ReportedFailureCode;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Jobs;
@@ -147,8 +148,9 @@ public record RefundQueries(Transactions transactions) {
     }
 
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {
-        return sql.select(REFUND_JOBS.fields())
-                .select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
+        Field<?>[] columns = REFUND_JOBS.fields().clone();
+        columns[REFUND_JOBS.indexOf(REFUND_JOBS.FAILURE_CODE)] = ReportedFailureCode.FIELD;
+        return sql.select(columns).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
     }
 
     static RefundWithExtras toRefundWithExtras(Record row) {

@@ -13,6 +13,7 @@ import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
+import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.types.Requester;
@@ -26,7 +27,10 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RejectionCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,64 @@ class UnpaidItemsTest {
     }
 
     @Test
+    void successor_closes_only_the_largest_item_that_it_covers() {
+        accept("T-8", payment, 1_000);
+        accept("T-8", payment, 2_000);
+        accept("T-8", payment, 3_000);
+        accept("T-8", payment, 500);
+
+        accept("T-8:again", payment, 3_000);
+        assertThat(listed()).map(it -> it.amount().minor()).containsExactlyInAnyOrder(2_000L, 500L);
+        accept("T-8:again:again", payment, 2_500);
+
+        assertThat(listed()).map(it -> it.amount().minor()).containsExactly(500L);
+    }
+
+    @Test
+    void successor_does_not_close_both_a_failed_refund_and_a_conflict() {
+        fail("shirt");
+        accept("shirt", payment, 1_000);
+        accept("shirt", payment, 2_000);
+
+        accept("shirt:again", payment, 2_000);
+        assertThat(refunds()).containsExactly("shirt unpaid, possibly settled");
+        accept("shirt:again:again", payment, 1_500);
+
+        assertThat(refunds()).isEmpty();
+        assertThat(listed()).map(it -> it.amount().minor()).containsExactly(1_000L);
+    }
+
+    @Test
+    void refund_made_from_an_item_closes_no_second_item_as_a_successor() {
+        fail("shirt");
+        accept("shirt", payment, 1_000);
+
+        makeFrom(item("shirt"), "shirt:again", payment);
+
+        assertThat(listed()).hasSize(1);
+    }
+
+    @Test
+    void customer_stays_in_the_inbox_if_the_shops_successor_is_not_approved_or_is_cancelled() {
+        fail("shirt");
+        StoreFixture.intake(store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 100L))
+                .accept(request("shirt:again", payment, 1_500));
+        assertThat(refunds()).containsExactly("shirt:again held_approval");
+        store.transactions.write(sql -> {
+            new UnclaimedRefund(LockedRefund.lock(sql, key("shirt:again")), "bob", "wrong amount").reject();
+            return true;
+        });
+        assertThat(refunds()).containsExactly("shirt:again unpaid");
+
+        accept("shirt:again:again", payment, 1_500);
+        accept("hat:again", payment, 1_500);
+        store.cancels.cancel(key("shirt:again:again"));
+        store.cancels.cancel(key("hat:again"));
+
+        assertThat(refunds()).containsExactly("shirt:again:again unpaid");
+    }
+
+    @Test
     void only_one_refund_is_made_from_an_item() {
         fail("shirt");
 
@@ -111,8 +173,28 @@ class UnpaidItemsTest {
         assertThat(makeFrom(item("shirt"), "desk-1", payment)).isInstanceOf(Accepted.class);
 
         assertThat(listed()).isEmpty();
+        assertThat(requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE)
+                        .message())
+                .contains("taken_over");
         accept("shirt", payment, 1_500);
         assertThat(state("shirt")).isEqualTo(RefundState.CANCELLED);
+        assertThat(reportedCode("shirt")).isEqualTo("taken_over");
+        assertThat(store.rows.job(store.rows.jobId(key("shirt"))).getFailureCode())
+                .as("with a stored code, a file could pay the key's successor")
+                .isNull();
+    }
+
+    @Test
+    void request_that_the_shop_cancelled_is_not_reported_as_taken_over() {
+        requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
+
+        store.cancels.cancel(key("shirt"));
+
+        assertThat(requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE)
+                        .message())
+                .doesNotContain("taken_over");
+        accept("shirt", payment, 1_500);
+        assertThat(reportedCode("shirt")).isNull();
     }
 
     @Test
@@ -247,6 +329,12 @@ class UnpaidItemsTest {
 
     private RefundState state(String key) {
         return store.rows.job(store.rows.jobId(key(key))).getState();
+    }
+
+    private @Nullable String reportedCode(String key) {
+        return Objects.requireNonNull(new RefundQueries(store.transactions).find(key(key)))
+                .refund()
+                .failureCode();
     }
 
     private List<RejectedRequest> listed() {

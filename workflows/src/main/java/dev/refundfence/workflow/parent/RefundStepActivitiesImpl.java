@@ -7,6 +7,7 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Takeover;
 import dev.refundfence.refund.RejectionCode;
 import io.temporal.failure.ApplicationErrorCategory;
 import io.temporal.failure.ApplicationFailure;
@@ -42,13 +43,17 @@ final class RefundStepActivitiesImpl implements RefundStepActivities {
         if (stored == null) {
             return new Requested(
                     rejected.code().equals(RejectionCode.OPERATION_KEY_CANCELLED.word())
-                            ? new RefundStepOutcome.Cancelled()
+                            ? cancelled(rejected.wasTakenOver())
                             : new RefundStepOutcome.Rejected(rejected.code(), rejected.message()));
         }
         return stored.request().hasSamePaymentAndAmount(refund)
                 ? Requested.STORED
                 : new Requested(new RefundStepOutcome.KeyReused("the key was already used for " + stored.request()
                         + ". This request is also invalid: " + rejected.message()));
+    }
+
+    private static RefundStepOutcome cancelled(boolean wasTakenOver) {
+        return wasTakenOver ? new RefundStepOutcome.TakenOver() : new RefundStepOutcome.Cancelled();
     }
 
     private static boolean isStoredAsFailedRefund(String code) {
@@ -92,7 +97,7 @@ final class RefundStepActivitiesImpl implements RefundStepActivities {
             case PAID_ANOTHER_WAY -> new RefundStepOutcome.PaidAnotherWay(refund.failureCode());
             case FAILED -> new RefundStepOutcome.Failed(refund.failureCode(), refund.refundable());
             case RETURNED -> new RefundStepOutcome.Returned();
-            case CANCELLED -> new RefundStepOutcome.Cancelled();
+            case CANCELLED -> cancelled(Takeover.CODE.equals(refund.failureCode()));
             case READY, RUNNING, MANUAL_REVIEW, UNKNOWN ->
                 throw retryLater(
                         "not_finished",

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(name = "Failed", value = RefundStepOutcome.Failed.class),
     @JsonSubTypes.Type(name = "Returned", value = RefundStepOutcome.Returned.class),
     @JsonSubTypes.Type(name = "Cancelled", value = RefundStepOutcome.Cancelled.class),
+    @JsonSubTypes.Type(name = "TakenOver", value = RefundStepOutcome.TakenOver.class),
     @JsonSubTypes.Type(name = "Rejected", value = RefundStepOutcome.Rejected.class),
     @JsonSubTypes.Type(name = "KeyReused", value = RefundStepOutcome.KeyReused.class),
     @JsonSubTypes.Type(name = "Lost", value = RefundStepOutcome.Lost.class)
@@ -62,6 +63,12 @@ public sealed interface RefundStepOutcome {
 
     /** The workflow, your service or an operator cancelled the refund before it was paid. */
     record Cancelled() implements RefundStepOutcome {}
+
+    /**
+     * Operators took the request over before it was accepted. Its key will never be paid, but they may have refunded the customer under
+     * another key. Ask them before you pay, or tell the customer anything.
+     */
+    record TakenOver() implements RefundStepOutcome {}
 
     /**
      * The request is invalid, and no refund was stored. Correct it, and run the step again with the same key.

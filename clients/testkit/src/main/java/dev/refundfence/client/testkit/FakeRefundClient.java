@@ -15,6 +15,7 @@ import dev.refundfence.client.Registration;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Takeover;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,6 +55,7 @@ public final class FakeRefundClient implements RefundClient {
     private final Set<String> keysPaidByOtherSystems = new HashSet<>();
     private final Set<String> keysOfRequestsForAll = new HashSet<>();
     private final Set<String> keysCancelledInAdvance = new HashSet<>();
+    private final Set<String> keysTakenOver = new HashSet<>();
     private final Set<String> disputedPaymentIds = new HashSet<>();
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, Acceptance> storedRejections = new HashMap<>();
@@ -76,6 +78,7 @@ public final class FakeRefundClient implements RefundClient {
         keysPaidByOtherSystems.clear();
         keysOfRequestsForAll.clear();
         keysCancelledInAdvance.clear();
+        keysTakenOver.clear();
         disputedPaymentIds.clear();
         refunds.clear();
         storedRejections.clear();
@@ -127,6 +130,14 @@ public final class FakeRefundClient implements RefundClient {
         setOutcome(
                 requireState(key, State.FAILED, State.RETURNED, State.MANUAL_REVIEW),
                 new Outcome(State.PAID_ANOTHER_WAY, "manual_payout"));
+    }
+
+    /** Simulates operators {@linkplain Takeover taking over} a deferred or rejected request. Its key must have no refund. */
+    public synchronized void takeOver(String key) {
+        if (refunds.containsKey(key) || !keysCancelledInAdvance.add(key)) {
+            throw new IllegalStateException("request " + key + " is already accepted or cancelled");
+        }
+        keysTakenOver.add(key);
     }
 
     /** Simulates a dispute of this payment. Its refunds stay {@code READY} until the dispute ends. */
@@ -201,7 +212,10 @@ public final class FakeRefundClient implements RefundClient {
                     ? acceptUnlessKeyIsUsed(withPaymentId(request, storedId(request.paymentId())))
                     : registerAndAccept(request.payment(), request);
             return keysCancelledInAdvance.contains(request.key()) && !refunds.containsKey(request.key())
-                    ? Acceptance.fromErrorCode("operation_key_cancelled", "operation_key: this key was cancelled")
+                    ? Acceptance.fromErrorCode(
+                            "operation_key_cancelled",
+                            "operation_key: this key was cancelled"
+                                    + (keysTakenOver.contains(request.key()) ? " (" + Takeover.CODE + ")" : ""))
                     : result;
         });
     }
@@ -236,7 +250,7 @@ public final class FakeRefundClient implements RefundClient {
         });
     }
 
-    /** Cancels the refund. If the key's request was rejected, this also simulates an operator dismissing that request. */
+    /** Cancels the refund. To simulate an operator dismissing a rejected request, call {@link #takeOver}. */
     @Override
     public Cancellation cancel(String key) {
         String valid = new OperationKey(key).value();
@@ -247,7 +261,7 @@ public final class FakeRefundClient implements RefundClient {
                 return Cancellation.CANCELLED;
             }
             if (refund.state() == State.READY || refund.state() == State.CANCELLED) {
-                setOutcome(refund, new Outcome(State.CANCELLED, null));
+                setOutcome(refund, cancelled(valid));
                 return Cancellation.CANCELLED;
             }
             return refund.state().isClosed() ? Cancellation.ALREADY_CLOSED : Cancellation.ALREADY_SENT;
@@ -510,8 +524,12 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     private Acceptance storeCancelled(NewRefund request) {
-        setOutcome(new Refund(request, State.READY, null, null, null, null), new Outcome(State.CANCELLED, null));
+        setOutcome(new Refund(request, State.READY, null, null, null, null), cancelled(request.key()));
         return new Acceptance.AlreadyAccepted();
+    }
+
+    private Outcome cancelled(String key) {
+        return new Outcome(State.CANCELLED, keysTakenOver.contains(key) ? Takeover.CODE : null);
     }
 
     private Acceptance storeRejection(NewRefund request, String code, String message, @Nullable Money refundable) {

@@ -24,6 +24,7 @@ import dev.refundfence.workflow.parent.RefundStepOutcome.PaidAnotherWay;
 import dev.refundfence.workflow.parent.RefundStepOutcome.Rejected;
 import dev.refundfence.workflow.parent.RefundStepOutcome.Returned;
 import dev.refundfence.workflow.parent.RefundStepOutcome.Succeeded;
+import dev.refundfence.workflow.parent.RefundStepOutcome.TakenOver;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the refund step in a parent workflow, against the fake client. */
@@ -258,6 +260,29 @@ class RefundStepTest {
         assertThat(fake.paidRefunds()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void request_that_operators_took_over_is_not_reported_as_cancelled(boolean isRetryValid, boolean isStepCancelled) {
+        fake.reset();
+        WorkflowStub parent = start(REFUND, CANCEL_REFUND);
+        retryUntilCalled("request", 2);
+        fake.setServiceDown(true);
+
+        fake.takeOver(KEY);
+        if (isStepCancelled) {
+            cancel(parent);
+        }
+        synchronized (fake) {
+            fake.setServiceDown(false);
+            if (isRetryValid) {
+                fake.register(PAYMENT);
+            }
+        }
+
+        assertThat(outcomeOf(parent)).isEqualTo(new TakenOver());
+        assertThat(fake.paidRefunds()).isEmpty();
+    }
+
     @Test
     void cancel_after_a_lost_acceptance_cancels_the_stored_refund() {
         fake.pauseSends(true);
@@ -314,6 +339,7 @@ class RefundStepTest {
                 new Failed(null, eur(5)),
                 new Returned(),
                 new Cancelled(),
+                new TakenOver(),
                 new Rejected("body_invalid", "why"),
                 new KeyReused("why"),
                 new Lost("why"));

@@ -2,6 +2,7 @@ package dev.refundfence.engine.books.outbox;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.ReportedFailureCode;
 import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -116,7 +117,7 @@ public final class OutboxWriter {
         refund.put("attempt", row.getAttempt());
         refund.put("pending_reason", row.getPendingReason());
         refund.put("review_reason", LowerCaseEnum.wordOrNull(row.getReviewReason()));
-        refund.put("failure_code", row.getFailureCode());
+        refund.put("failure_code", ReportedFailureCode.of(row));
         refund.put("refundable_minor", refundableMinor);
         refund.put("provider_key", row.getProviderKey());
         refund.put("provider_refund_id", row.getProviderRefundId());
