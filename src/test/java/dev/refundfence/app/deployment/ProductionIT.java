@@ -221,7 +221,7 @@ class ProductionIT {
     void prometheus_reports_configured_number_of_temporal_worker_slots() {
         RestClient metrics = RestClient.create(instance.managementUrl() + "/actuator/prometheus");
         String slots =
-                "temporal_worker_task_slots_available.*task_queue=\"refunds\",worker_type=\"ActivityWorker\".* 37.0";
+                "temporal_worker_task_slots_available.*task_queue=\"refunds\".*worker_type=\"ActivityWorker\".* 37.0";
 
         SHOP.await(
                 "37 free slots",

@@ -228,6 +228,8 @@ class DeskBatchIT {
                     .contains("已暫停向 Stripe 送出退款")
                     .doesNotContain("預計");
             tickets.forEach(key -> scene.shop.await("a refund", key, () -> scene.shop.storedRefunds(key) == 1));
+            // Otherwise the page may reload itself for these refunds while the next link is being reached.
+            bob.page.reload();
             assertThat(bob.follow("暫停").assertAccessible().text()).contains("有 5 筆退款正在進行中");
             assertThat(bob.press("確定暫停批次").text()).contains("暫停了這個批次", "仍在進行中，可能會完成");
             assertThat(bob.press("恢復送出").text()).contains("退款送出中");
