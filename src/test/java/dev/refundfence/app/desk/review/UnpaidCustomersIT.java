@@ -82,7 +82,11 @@ class UnpaidCustomersIT {
         assertThat(ann.search("T-8").assertAccessible().text()).contains("pay-rma-903", "€40.00", "pay-rma-904");
         ann.search("pay-rma-903").follow("Create a new refund").press("Refund");
         confirmAndApprove();
-        ann.open("/desk").follow("Check first: 1 request with").assertAccessible();
+        // Other tests' callers have such items too.
+        String conflicts = "/desk/rejected?caller=" + CALLER + "&code=operation_key_conflict";
+        assertThat(ann.open(conflicts).assertAccessible().text())
+                .contains("pay-rma-904")
+                .doesNotContain("pay-rma-903");
         assertThat(ann.text()).contains("is not changed or cancelled").doesNotContain("cancels it permanently");
         assertThat(ann.toggle("T-8")
                         .type("Reason", "a test order")
@@ -90,7 +94,7 @@ class UnpaidCustomersIT {
                         .text())
                 .contains("1 request was dismissed");
 
-        assertThat(ann.open("/desk").text()).doesNotContain("with the ID of another refund");
+        assertThat(ann.open(conflicts).text()).doesNotContain("pay-rma-904");
         scene.shop.awaitState("T-8", "succeeded");
         assertThat(scene.moved("rma-902")).containsExactly(1_000L);
         assertThat(scene.moved("rma-903")).containsExactly(4_000L);
