@@ -15,9 +15,11 @@ import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.WriteResult;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
+import io.temporal.activity.ActivityInfo;
 import java.util.UUID;
 
 /** Implements the refund workflow's activities. Each activity delegates to the class that does the work. Thread-safe. */
@@ -38,7 +40,14 @@ public record RefundActivitiesImpl(
 
     @Override
     public IntakeResult accept(RefundRequest request) {
-        return StepRunner.run("accept", () -> requests.accept(request));
+        return StepRunner.run("accept", () -> {
+            RefundKey key = RefundRequestValidator.keyIfValid(request);
+            if (key != null) {
+                ActivityInfo step = Activity.getExecutionContext().getInfo();
+                discardedCancels().applyBeforeStoring(key, step.getWorkflowRunId(), step.getAttempt(), requests);
+            }
+            return requests.accept(request);
+        });
     }
 
     @Override
@@ -49,6 +58,15 @@ public record RefundActivitiesImpl(
     @Override
     public void recordUndecodable(String json, IntakeResult.Rejected rejection) {
         StepRunner.runVoid("recordUndecodable", () -> requests.recordUndecodable(json, workflowId(), rejection));
+    }
+
+    @Override
+    public void recordConflict(RefundRequest request, IntakeResult.Conflict conflict) {
+        StepRunner.runVoid("recordConflict", () -> requests.recordConflict(request, conflict));
+    }
+
+    private DiscardedCancels discardedCancels() {
+        return new DiscardedCancels(Activity.getExecutionContext().getWorkflowClient(), cancels);
     }
 
     private static String workflowId() {
@@ -67,8 +85,7 @@ public record RefundActivitiesImpl(
 
     @Override
     public void applyDiscardedCancel(RefundKey key) {
-        var discarded = new DiscardedCancels(Activity.getExecutionContext().getWorkflowClient(), cancels);
-        StepRunner.runVoid("applyDiscardedCancel", () -> discarded.apply(key));
+        StepRunner.runVoid("applyDiscardedCancel", () -> discardedCancels().apply(key));
     }
 
     @Override

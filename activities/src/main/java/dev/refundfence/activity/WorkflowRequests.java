@@ -62,6 +62,20 @@ public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests
                         key, raw.text("paymentId"), raw.wholeNumber("amountMinor"), raw.text("currency"), rejected));
     }
 
+    /** Lists a request whose key belongs to a request that waits for its provider. */
+    void recordConflict(RefundRequest request, IntakeResult.Conflict conflict) {
+        parseIfAuthentic(request).ifPresent(valid -> rejectedRequests.recordConflict(valid, conflict));
+    }
+
+    /** Empty unless the request is well-formed and authentic. */
+    Optional<ValidRefundRequest> parseIfAuthentic(RefundRequest request) {
+        RefundRequest decrypted = verifier.decrypt(request);
+        return RefundRequestValidator.parse(decrypted) instanceof RefundRequestValidator.Parsed parsed
+                        && verifier.verify(decrypted) == null
+                ? Optional.of(parsed.request())
+                : Optional.empty();
+    }
+
     private static Optional<RefundKey> findKey(
             @Nullable String caller, @Nullable String operationKey, String workflowId) {
         return caller != null && Caller.isValid(caller) && operationKey != null && OperationKey.isValid(operationKey)

@@ -32,6 +32,7 @@ class WorkflowRequestsTest {
     private static final RequestSigner WRONG_SECRET = new RequestSigner("w".repeat(32));
     private static final IntakeResult.Rejected UNDECODABLE =
             new IntakeResult.Rejected(RejectionCode.BODY_INVALID, "amountMinor: expected a whole number");
+    private static final IntakeResult.Conflict CONFLICT = new IntakeResult.Conflict("operation_key: already used");
 
     @AutoClose
     private static final StoreFixture STORE = StoreFixture.shared();
@@ -137,6 +138,30 @@ class WorkflowRequestsTest {
 
         requiringSignatures.recordRejection(NEW_SECRET.sign(withText("encrypted", null)), "my-refund", wrongId);
         assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("code", "workflow_id_invalid");
+    }
+
+    @Test
+    void conflict_with_a_waiting_request_is_recorded_only_if_the_caller_is_authenticated() {
+        var rejected = new RejectedRequests(STORE.transactions);
+
+        requiringSignatures.recordConflict(request, CONFLICT);
+        trustingNamespace.recordConflict(WRONG_SECRET.sign(request), CONFLICT);
+        assertThat(rejected.search(key)).isEmpty();
+
+        requiringSignatures.recordConflict(NEW_SECRET.sign(withText("encrypted", null)), CONFLICT);
+        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("code", RejectedRequests.CONFLICT);
+    }
+
+    @Test
+    void conflict_leaves_the_inbox_if_its_own_request_takes_the_key() {
+        var rejected = new RejectedRequests(STORE.transactions);
+        trustingNamespace.recordConflict(request, CONFLICT);
+        trustingNamespace.recordConflict(RefundRequest.of("shop", key, payment, 900, "EUR"), CONFLICT);
+
+        trustingNamespace.accept(request);
+        rejected.deleteResolved();
+
+        assertThat(rejected.search(key)).singleElement().hasFieldOrPropertyWithValue("amount.minor", 900L);
     }
 
     @Test

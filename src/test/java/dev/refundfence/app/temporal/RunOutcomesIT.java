@@ -29,6 +29,7 @@ import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.RequestSigner;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowOptions;
@@ -176,6 +177,64 @@ class RunOutcomesIT {
         Waits.await().until(() -> inbox().isEmpty());
         setStripeDown(false);
         assertCancelled(start(request));
+    }
+
+    @Test
+    void retry_does_not_undo_the_cancel_of_a_waiting_request() {
+        setStripeDown(true);
+        WorkflowStub run = start(request);
+        awaitWaitingFor("provider_unavailable");
+
+        whileNoWorkerRuns(() -> {
+            cancelAndTerminate(run);
+            setStripeDown(false);
+            start(request);
+        });
+
+        assertCancelled(start(request));
+    }
+
+    @Test
+    void retry_does_not_undo_the_cancel_of_a_request_that_no_worker_has_seen() {
+        whileNoWorkerRuns(() -> {
+            cancelAndTerminate(start(request));
+            start(request);
+        });
+
+        assertCancelled(start(request));
+    }
+
+    @Test
+    void runs_that_lost_no_cancel_of_a_real_request_do_not_block_its_key() {
+        whileNoWorkerRuns(() -> {
+            start(request).terminate("without a cancel");
+            cancelAndTerminate(start(options().setTaskQueue("refund"), request));
+            cancelAndTerminate(start(new RequestSigner("w".repeat(32)).sign(request)));
+            cancelAndTerminate(start("not a request"));
+        });
+
+        assertPaidOnce(start(request));
+    }
+
+    @Test
+    void conflict_with_a_waiting_request_is_in_the_inbox_at_once_and_outlasts_the_run() {
+        setStripeDown(true);
+        WorkflowStub run = start(request);
+        awaitWaitingFor("provider_unavailable");
+
+        assertThat(accept(requestFor(otherPayment, 4_000)).status()).isEqualTo("conflict");
+
+        var conflict = tuple(RejectedRequests.CONFLICT, otherPayment);
+        assertThat(inbox())
+                .extracting(RejectedRequest::code, RejectedRequest::paymentId)
+                .containsExactly(tuple("provider_unavailable", payment), conflict);
+        run.terminate("the run forgets everything");
+        setStripeDown(false);
+        assertPaidOnce(start(request));
+        assertThat(inbox())
+                .extracting(RejectedRequest::code, RejectedRequest::paymentId)
+                .containsExactly(conflict);
+        assertThat(stripe.paidOrPendingAmounts(otherPayment)).isEmpty();
     }
 
     @Test

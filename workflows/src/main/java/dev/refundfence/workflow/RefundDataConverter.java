@@ -32,6 +32,11 @@ public final class RefundDataConverter extends DefaultDataConverter {
         return new RefundDataConverter().withPayloadConverterOverrides(new JacksonJsonPayloadConverter(mapper()));
     }
 
+    /** Reads the input of a run from its history, as a worker would. */
+    public static Input decodeInput(Payloads arguments) {
+        return RequestDecoder.decode(arguments);
+    }
+
     /** Reads the arguments of a workflow, an update or an activity. */
     @Override
     public Object[] fromPayloads(Optional<Payloads> arguments, Class<?>[] classes, Type[] types) {

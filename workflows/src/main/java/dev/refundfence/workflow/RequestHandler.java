@@ -16,7 +16,6 @@ import io.temporal.workflow.Async;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,20 +24,19 @@ import org.jspecify.annotations.Nullable;
  * here is listed in the inbox, like one that the {@code accept} activity rejects.
  */
 final class RequestHandler {
-    private static final int MAX_CONFLICTING = 25;
-
     // Update-with-start delivers the same request twice, as the input and as the update. Both share one activity call.
     private final Map<RefundRequest, Promise<IntakeResult>> inProgress = new HashMap<>();
     private @Nullable AcceptResult rejection;
     // The run's input, while it waits for the provider.
     private @Nullable ValidRefundRequest waiting;
-    // The updates that conflicted with the waiting input, by their hashes.
-    private final Map<String, RefundRequest> conflicting = new LinkedHashMap<>();
 
     /** What became of the run's input, unless it was rejected. */
     sealed interface InputResult {}
 
-    /** @param mayHaveEarlierRun whether a caller started this run for an unfinished refund that was already stored */
+    /**
+     * @param mayHaveEarlierRun whether a caller started this run for an unfinished refund that was already stored. For a new refund, the
+     *     {@code accept} activity has looked at the earlier runs
+     */
     record Stored(RefundKey key, boolean mayHaveEarlierRun) implements InputResult {}
 
     /** The request is valid and authentic, but cannot be stored until its payment has been read from the provider. */
@@ -89,8 +87,6 @@ final class RequestHandler {
             throw RunFailures.rejection(requireNonNull(result.code()), requireNonNull(result.message()));
         }
         rejection = intake instanceof Rejected ? result : null;
-        // Now that the key has a refund, the database rejects these requests too, and lists them in the inbox.
-        conflicting.values().forEach(this::accept);
         return new Stored(
                 requireNonNull(key),
                 intake instanceof IntakeResult.AlreadyAccepted repeat
@@ -106,12 +102,19 @@ final class RequestHandler {
         }
         IntakeResult.Conflict conflict = findConflictWithWaitingInput(request);
         if (conflict != null) {
-            return ClientResults.toAcceptResult(conflict);
+            return recordConflict(request, conflict);
         }
         IntakeResult intake = accept(request);
         // The input may have begun to wait meanwhile.
         conflict = ClientResults.isStored(intake) ? null : findConflictWithWaitingInput(request);
-        return ClientResults.toAcceptResult(conflict == null ? withAdviceOnWaiting(intake) : conflict);
+        return conflict == null
+                ? ClientResults.toAcceptResult(withAdviceOnWaiting(intake))
+                : recordConflict(request, conflict);
+    }
+
+    private static AcceptResult recordConflict(RefundRequest request, IntakeResult.Conflict conflict) {
+        ActivityStubs.acceptStep().recordConflict(request, conflict);
+        return ClientResults.toAcceptResult(conflict);
     }
 
     // The rejection says that nothing was stored. The caller must not conclude that nothing will be paid.
@@ -133,9 +136,6 @@ final class RequestHandler {
                 || !second.key().equals(first.key())
                 || second.hash().equals(first.hash())) {
             return null;
-        }
-        if (conflicting.size() < MAX_CONFLICTING) {
-            conflicting.put(second.hash(), request);
         }
         return new IntakeResult.Conflict("operation_key: already used for a request to refund " + first.describeAmount()
                 + " of payment " + first.paymentId() + ", which is waiting for the provider."

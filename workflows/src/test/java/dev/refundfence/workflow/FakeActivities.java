@@ -138,6 +138,9 @@ final class FakeActivities implements RefundActivities {
     public void recordUndecodable(String json, IntakeResult.Rejected rejection) {}
 
     @Override
+    public void recordConflict(RefundRequest request, IntakeResult.Conflict conflict) {}
+
+    @Override
     public boolean isStored(RefundKey key) {
         return !requests.isEmpty();
     }

@@ -69,16 +69,18 @@ class ProviderOutageTest {
     }
 
     @Test
-    void reused_key_is_a_conflict_and_reaches_the_database_only_after_the_first_request() {
+    void reused_key_is_a_conflict_and_is_recorded_at_once() throws IOException {
         startWaiting();
         RefundRequest other = RefundRequest.of("shop", refund.key, "pay-2", 4000, "EUR");
 
         assertThat(refund.startWithUpdate(other).status()).isEqualTo("conflict");
+        assertThat(activities.calls).containsOnlyOnce("recordConflict");
         assertThat(refund.startWithUpdate(refund.request).code()).isEqualTo("provider_unavailable");
 
         activities.isProviderDown = false;
         assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
-        assertThat(activities.requests).containsExactly(refund.request, other);
+        assertThat(activities.requests).containsExactly(refund.request);
+        refund.recordHistory("provider-outage-conflict");
     }
 
     @Test

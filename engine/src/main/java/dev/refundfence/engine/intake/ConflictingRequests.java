@@ -12,6 +12,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.schema.tables.records.ConflictingRequestsRecord;
 import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Stores the requests whose key belongs to a different refund, which {@link RejectedRequests} lists. For example, T-8 refunds 10.00 of one
  * payment, and a bug requests 40.00 of another payment under T-8. That second customer gets nothing.
  *
- * <p>Nothing here changes the key or its refund.
+ * <p>The key has no refund yet if its first request waits for the provider. Nothing here changes the key or its refund.
  */
 final class ConflictingRequests {
 
@@ -96,6 +97,36 @@ final class ConflictingRequests {
                 .and(REFUND_JOBS.AMOUNT_MINOR.eq(CONFLICTING_REQUESTS.AMOUNT_MINOR))
                 .and(REFUND_JOBS.CURRENCY.eq(CONFLICTING_REQUESTS.CURRENCY))
                 .fetchInto(CONFLICTING_REQUESTS);
+    }
+
+    /**
+     * The open requests that have since become their key's refund. For example, a request conflicts with one that waits for its provider,
+     * that one is never stored, and the caller sends the second one again.
+     */
+    static List<ConflictingRequestsRecord> findAcceptedSince(DSLContext sql) {
+        Condition isSameAmount = REFUND_JOBS
+                .AMOUNT_MINOR
+                .eq(CONFLICTING_REQUESTS.AMOUNT_MINOR)
+                .and(REFUND_JOBS.CURRENCY.eq(CONFLICTING_REQUESTS.CURRENCY));
+        return sql
+                .select(CONFLICTING_REQUESTS.fields())
+                .select(REFUND_JOBS.REQUEST_HASH, REFUND_JOBS.CURRENCY)
+                .from(CONFLICTING_REQUESTS)
+                .straightJoin(REFUND_JOBS)
+                .on(
+                        REFUND_JOBS.CALLER.eq(CONFLICTING_REQUESTS.CALLER),
+                        REFUND_JOBS.OPERATION_KEY.eq(CONFLICTING_REQUESTS.OPERATION_KEY))
+                .where(IS_OPEN, REFUND_JOBS.PAYMENT_ID.eq(CONFLICTING_REQUESTS.PAYMENT_ID))
+                .and(REFUND_JOBS.CREATED_AT.gt(CONFLICTING_REQUESTS.FIRST_REJECTED_AT))
+                .and(isSameAmount.or(CONFLICTING_REQUESTS.AMOUNT_MINOR.isNull()))
+                .fetch()
+                .stream()
+                .filter(row -> row.get(CONFLICTING_REQUESTS.AMOUNT_MINOR) != null
+                        || ValidRefundRequest.hashOfAll(
+                                        row.get(CONFLICTING_REQUESTS.PAYMENT_ID), row.get(REFUND_JOBS.CURRENCY))
+                                .equals(row.get(REFUND_JOBS.REQUEST_HASH)))
+                .map(row -> row.into(CONFLICTING_REQUESTS))
+                .toList();
     }
 
     private static Condition isSameAs(ConflictingRequestsRecord row) {

@@ -27,11 +27,14 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RejectedRequestsRecord;
 import dev.refundfence.engine.types.UnpaidItem;
+import dev.refundfence.refund.IntakeResult.Conflict;
 import dev.refundfence.refund.IntakeResult.Rejected;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RejectionCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -245,6 +248,16 @@ public final class RejectedRequests {
                         tombstone.operationKey().value()))
                 .and(OPERATOR_ACTIONS.CALLER.eq(tombstone.caller().value()))
                 .and(OPERATOR_ACTIONS.ACTION.eq(OperatorActions.Kind.DISMISS_REQUEST.word())));
+    }
+
+    /**
+     * Records a conflict with a request that waits for its provider, so the key may have no refund. The caller must be authenticated.
+     * Idempotent.
+     */
+    public void recordConflict(ValidRefundRequest request, Conflict conflict) {
+        LOG.warn("operation_key_conflict: refund {} was rejected: {}", request.key(), conflict.message());
+        transactions.write(sql -> ConflictingRequests.record(
+                sql, request.key(), request.paymentId(), request.all() ? null : request.amount(), conflict.message()));
     }
 
     private static TransactionResult<Rejected> recordIfConflict(
@@ -481,7 +494,9 @@ public final class RejectedRequests {
         keysByCaller.forEach((caller, keys) -> transactions.write(sql -> sql.deleteFrom(REJECTED_REQUESTS)
                 .where(REJECTED_REQUESTS.CALLER.eq(caller), REJECTED_REQUESTS.OPERATION_KEY.in(keys))
                 .execute()));
-        for (var repeat : transactions.read(ConflictingRequests::findRepeats)) {
+        var repeats = new ArrayList<>(transactions.read(ConflictingRequests::findRepeats));
+        repeats.addAll(transactions.read(ConflictingRequests::findAcceptedSince));
+        for (var repeat : repeats) {
             transactions.write(sql -> ConflictingRequests.close(
                     sql, repeat.getCaller(), repeat.getOperationKey(), repeat.getRequestHash()));
         }

@@ -22,7 +22,10 @@ import java.util.UUID;
 @ActivityInterface
 public interface RefundActivities {
 
-    /** Validates the request, stores the refund and reserves its amount. For a repeated request, returns the existing refund. */
+    /**
+     * Validates the request, stores the refund and reserves its amount. For a repeated request, returns the existing refund. If an earlier
+     * run was cancelled, and then terminated before it stored its request, cancels the key first.
+     */
     @ActivityMethod(name = "accept")
     IntakeResult accept(RefundRequest request);
 
@@ -33,6 +36,10 @@ public interface RefundActivities {
     /** Like {@link #recordRejection}, for input that is not a request. {@code json} may be any text. */
     @ActivityMethod(name = "recordUndecodable")
     void recordUndecodable(String json, IntakeResult.Rejected rejection);
+
+    /** Lists a request in the inbox whose key belongs to a request that waits for its provider, if its caller is authenticated. */
+    @ActivityMethod(name = "recordConflict")
+    void recordConflict(RefundRequest request, IntakeResult.Conflict conflict);
 
     /** Whether a refund has this key. */
     @ActivityMethod(name = "isStored")
