@@ -247,6 +247,8 @@ public final class RejectedRequests {
                 .where(OPERATOR_ACTIONS.OPERATION_KEY.eq(
                         tombstone.operationKey().value()))
                 .and(OPERATOR_ACTIONS.CALLER.eq(tombstone.caller().value()))
+                // Cancelling a waiting run dismisses its request too, but that is the caller's own cancel.
+                .and(OPERATOR_ACTIONS.OPERATOR.ne(Cancellations.TEMPORAL_USER))
                 .and(OPERATOR_ACTIONS.ACTION.eq(OperatorActions.Kind.DISMISS_REQUEST.word())));
     }
 

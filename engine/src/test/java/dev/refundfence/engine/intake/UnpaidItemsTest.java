@@ -198,6 +198,18 @@ class UnpaidItemsTest {
     }
 
     @Test
+    void request_whose_run_was_cancelled_is_not_reported_as_taken_over() {
+        requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
+
+        assertThat(store.cancels.dismissRejected(key("shirt"), Cancellations.TEMPORAL_USER, "cancelled"))
+                .isTrue();
+
+        accept("shirt", payment, 1_500);
+        assertThat(state("shirt")).isEqualTo(RefundState.CANCELLED);
+        assertThat(reportedCode("shirt")).isNull();
+    }
+
+    @Test
     void no_refund_is_made_from_a_request_that_was_accepted_meanwhile() {
         requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
         assertThat(listed()).map(RejectedRequest::kind).containsExactly(RejectedRequests.Kind.WAITING);
