@@ -7,6 +7,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Takeover;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.intake.RefundRequests;
@@ -324,8 +325,9 @@ class RefundsController {
     CancelResponse cancel(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
         return switch (withdrawals.cancel(key)) {
-            case CancellationResult.Cancelled cancelled -> toCancelResponse(key);
-            case CancellationResult.CancelledBeforeRequest tombstone -> toCancelResponse(key);
+            case CancellationResult.Cancelled cancelled -> toCancelResponse(key, null);
+            case CancellationResult.CancelledBeforeRequest tombstone ->
+                toCancelResponse(key, tombstone.isTakenOver() ? Takeover.CODE : null);
             case CancellationResult.AlreadySent begun ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_SENT,
@@ -351,18 +353,24 @@ class RefundsController {
      *
      * @param operationKey The cancelled idempotency key.
      * @param state Always {@code cancelled}.
+     * @param failureCode {@code taken_over} if operators took over the request before it was accepted. They may have refunded the
+     *     customer under another key. Absent otherwise, and if {@code refund} is present.
      * @param refund The refund with this key. Absent if no refund was requested yet, for example for a line that is still waiting in a
      *     batch. Its state is {@code cancelled}, unless the refund had already finished and only a batch line with the same key was
      *     cancelled.
      */
     record CancelResponse(
-            String operationKey, String state, @Nullable RefundResponse refund) {}
+            String operationKey,
+            String state,
+            @Nullable String failureCode,
+            @Nullable RefundResponse refund) {}
 
-    private CancelResponse toCancelResponse(RefundKey key) {
+    private CancelResponse toCancelResponse(RefundKey key, @Nullable String failureCode) {
         RefundQueries.RefundWithExtras refund = refunds.find(key);
         return new CancelResponse(
                 key.operationKey().value(),
                 RefundState.CANCELLED.word(),
+                refund == null ? failureCode : null,
                 refund == null ? null : RefundResponse.of(refund, false));
     }
 

@@ -60,7 +60,7 @@ public final class Withdrawals {
     public boolean dismissRejected(RefundKey key, String operator, String reason) {
         boolean isDismissed = cancellations.dismissRejected(key, operator, reason);
         if (isDismissed) {
-            withdrawLines(key, new CancellationResult.CancelledBeforeRequest(), cancellations::cancel);
+            withdrawLines(key, new CancellationResult.CancelledBeforeRequest(true), cancellations::cancel);
         }
         return isDismissed;
     }

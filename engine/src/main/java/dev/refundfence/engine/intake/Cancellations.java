@@ -65,7 +65,8 @@ public final class Cancellations {
                 audit.accept(sql);
             }
             return refund == null
-                    ? TransactionResult.commit(new CancellationResult.CancelledBeforeRequest())
+                    ? TransactionResult.commit(new CancellationResult.CancelledBeforeRequest(
+                            !isNewKey && RejectedRequests.isTakenOver(sql, key)))
                     : cancel(refund, actor, null);
         });
     }

@@ -12,6 +12,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.schema.tables.records.ConflictingRequestsRecord;
 import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import org.jooq.Condition;
@@ -118,6 +119,8 @@ final class ConflictingRequests {
                         REFUND_JOBS.OPERATION_KEY.eq(CONFLICTING_REQUESTS.OPERATION_KEY))
                 .where(IS_OPEN, REFUND_JOBS.PAYMENT_ID.eq(CONFLICTING_REQUESTS.PAYMENT_ID))
                 .and(REFUND_JOBS.CREATED_AT.gt(CONFLICTING_REQUESTS.FIRST_REJECTED_AT))
+                // A request that met the other request's tombstone was stored as cancelled, and is still unpaid.
+                .and(REFUND_JOBS.STATE.ne(RefundState.CANCELLED).or(REFUND_JOBS.CLOSED_AT.gt(REFUND_JOBS.CREATED_AT)))
                 .and(isSameAmount.or(CONFLICTING_REQUESTS.AMOUNT_MINOR.isNull()))
                 .fetch()
                 .stream()

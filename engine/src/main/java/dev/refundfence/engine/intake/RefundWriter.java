@@ -162,7 +162,8 @@ record RefundWriter(
             return TransactionResult.rollBack(repeat);
         }
 
-        row.setTakenOver(RejectedRequests.isTakenOver(payment.sql, request.key()));
+        row.setTakenOver(
+                RejectedRequests.isTakenOver(payment.sql, request.key(), row.getPaymentId(), row.getAmountMinor()));
         Transitions.insert(payment, row, TransitionCause.CANCELLED);
         // If this key was paid by a send that the database has since lost, operators get a case.
         LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());

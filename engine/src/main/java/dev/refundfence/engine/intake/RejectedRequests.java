@@ -224,7 +224,10 @@ public final class RejectedRequests {
                     .fetchOne();
             if (takenKey != null) {
                 return takenKey.value1() == null
-                        ? TransactionResult.rollBack(isTakenOver(sql, key) ? KEY_TAKEN_OVER : KEY_CANCELLED)
+                        ? TransactionResult.rollBack(
+                                isTakenOver(sql, key, row.getPaymentId(), row.getAmountMinor())
+                                        ? KEY_TAKEN_OVER
+                                        : KEY_CANCELLED)
                         : recordIfConflict(sql, key, row, rejection);
             }
             // A listed request always gets its latest code. Otherwise it could seem to wait, although it is rejected.
@@ -242,11 +245,25 @@ public final class RejectedRequests {
 
     /** Whether this key's tombstone comes from an operator who dismissed its request, or made a refund from it. */
     static boolean isTakenOver(DSLContext sql, RefundKey tombstone) {
+        return wasDismissed(sql, tombstone, OPERATOR_ACTIONS.DETAIL.isDistinctFrom(CONFLICT));
+    }
+
+    /** Like {@link #isTakenOver(DSLContext, RefundKey)}, but also true if operators handled this very request while it was a conflict. */
+    static boolean isTakenOver(
+            DSLContext sql, RefundKey tombstone, @Nullable String paymentId, @Nullable Long amountMinor) {
+        Condition isThisRequest = OPERATOR_ACTIONS
+                .PAYMENT_ID
+                .eq(paymentId)
+                .and(OPERATOR_ACTIONS.AMOUNT_MINOR.isNull().or(OPERATOR_ACTIONS.AMOUNT_MINOR.eq(amountMinor)));
+        return wasDismissed(
+                sql, tombstone, OPERATOR_ACTIONS.DETAIL.isDistinctFrom(CONFLICT).or(isThisRequest));
+    }
+
+    private static boolean wasDismissed(DSLContext sql, RefundKey key, Condition which) {
         return sql.fetchExists(DSL.selectOne()
                 .from(OPERATOR_ACTIONS.forceIndex("ix_operator_actions_refund"))
-                .where(OPERATOR_ACTIONS.OPERATION_KEY.eq(
-                        tombstone.operationKey().value()))
-                .and(OPERATOR_ACTIONS.CALLER.eq(tombstone.caller().value()))
+                .where(OPERATOR_ACTIONS.OPERATION_KEY.eq(key.operationKey().value()), which)
+                .and(OPERATOR_ACTIONS.CALLER.eq(key.caller().value()))
                 // Cancelling a waiting run dismisses its request too, but that is the caller's own cancel.
                 .and(OPERATOR_ACTIONS.OPERATOR.ne(Cancellations.TEMPORAL_USER))
                 .and(OPERATOR_ACTIONS.ACTION.eq(OperatorActions.Kind.DISMISS_REQUEST.word())));

@@ -20,6 +20,7 @@ import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.engine.types.WaitsFor;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
@@ -54,11 +55,13 @@ public final class UnpaidItems {
     }
 
     /** An item that a new refund of its payment is large enough to pay. {@code close} returns false if the item has just left the inbox. */
-    private record Candidate(String key, long amountMinor, BooleanSupplier close) {}
+    private record Candidate(String key, long amountMinor, boolean isRejectedSuccessor, BooleanSupplier close) {}
 
     /**
      * Removes one item that this new refund is a successor of: the largest that it pays in full. For example, requests for 20.00 and 30.00
      * conflict under T-8, and T-8:again for 30.00 leaves the 20.00 in the inbox. Between equal amounts, the newest failed refund goes first.
+     *
+     * <p>An earlier successor that was rejected, for example as {@code balance_changed}, is listed for the same debt, and leaves too.
      *
      * @return the item's key; null if no item was removed
      */
@@ -66,23 +69,37 @@ public final class UnpaidItems {
         if (!refund.getOperationKey().endsWith(SUCCESSOR_SUFFIX)) {
             return null;
         }
-        Candidate largest = Stream.concat(unpaidRefunds(payment, refund).stream(), conflicts(payment, refund).stream())
+        List<Candidate> items = Stream.concat(
+                        unpaidRefunds(payment, refund).stream(), conflicts(payment, refund).stream())
                 .filter(item -> isSuccessor(refund, item.key()))
-                .reduce((first, next) -> next.amountMinor() > first.amountMinor() ? next : first)
-                .orElse(null);
-        return largest != null && largest.close().getAsBoolean() ? largest.key() : null;
+                .toList();
+        Optional<Candidate> largest = items.stream()
+                .filter(item -> !item.isRejectedSuccessor())
+                .reduce((first, next) -> next.amountMinor() > first.amountMinor() ? next : first);
+        String closedKey = null;
+        for (Candidate item : Stream.concat(items.stream().filter(Candidate::isRejectedSuccessor), largest.stream())
+                .toList()) {
+            if (item.close().getAsBoolean()) {
+                closedKey = item.key();
+            }
+        }
+        return closedKey;
     }
 
     private static List<Candidate> unpaidRefunds(LockedPayment payment, RefundJobsRecord refund) {
         DSLContext sql = payment.sql;
-        return sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR)
+        return sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.REJECTED)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(REFUND_JOBS.CALLER.eq(refund.getCaller()), REFUND_JOBS.PAYMENT_ID.eq(refund.getPaymentId()))
                 .and(REFUND_JOBS.SUMMED.eq(false))
                 .and(REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
                 .and(REFUND_JOBS.AMOUNT_MINOR.le(refund.getAmountMinor()))
                 .orderBy(REFUND_JOBS.ID.desc())
-                .fetch(row -> new Candidate(row.value2(), row.value3(), () -> Jobs.markHandled(sql, row.value1())));
+                .fetch(row -> new Candidate(
+                        row.value2(),
+                        row.value3(),
+                        row.value4() && row.value2().endsWith(SUCCESSOR_SUFFIX),
+                        () -> Jobs.markHandled(sql, row.value1())));
     }
 
     private static List<Candidate> conflicts(LockedPayment payment, RefundJobsRecord refund) {
@@ -95,6 +112,7 @@ public final class UnpaidItems {
                 .fetch(row -> new Candidate(
                         row.getOperationKey(),
                         Objects.requireNonNull(row.getAmountMinor()),
+                        false,
                         () -> ConflictingRequests.close(
                                 sql, row.getCaller(), row.getOperationKey(), row.getRequestHash())));
     }

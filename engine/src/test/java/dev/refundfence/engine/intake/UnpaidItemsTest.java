@@ -19,6 +19,7 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.UnpaidItem;
 import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.refund.CancellationResult.CancelledBeforeRequest;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.IntakeResult;
 import dev.refundfence.refund.IntakeResult.Accepted;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A customer who is owed money and was not paid is in the inbox, and leaves it only through that item. */
 @Tag("service")
@@ -309,6 +312,58 @@ class UnpaidItemsTest {
         assertThat(requests.groups())
                 .extracting(RejectedRequests.Group::count, RejectedRequests.Group::isFull)
                 .containsExactly(tuple(RejectedRequests.MAX_PER_PAYMENT, true));
+    }
+
+    @Test
+    void successor_closes_the_item_and_an_earlier_successor_that_was_rejected() {
+        fail("shirt");
+        ValidRefundRequest stale = request("shirt:again", payment, 1_500);
+        store.refundIntake.accept(
+                new ValidRefundRequest(stale.key(), payment, stale.amount(), stale.extras(), null, false, 8_500L));
+        assertThat(refunds()).containsExactly("shirt unpaid", "shirt:again balance_changed");
+
+        accept("shirt:again:again", payment, 1_500);
+
+        assertThat(refunds()).isEmpty();
+    }
+
+    @Test
+    void conflict_stays_if_its_retry_meets_the_other_requests_tombstone() {
+        conflictWithWaitingRequest();
+        store.cancels.cancel(key("T-8"));
+
+        accept("T-8", payment, 4_000);
+        requests.deleteResolved();
+
+        assertThat(state("T-8")).isEqualTo(RefundState.CANCELLED);
+        assertThat(listed()).map(it -> it.amount().minor()).containsExactly(4_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000,", "4000, taken_over"})
+    void dismissed_conflict_is_taken_over_but_the_keys_own_request_is_not(long retriedMinor, @Nullable String code) {
+        requests.dismissConflict(SHOP, conflictWithWaitingRequest(), "ann", "paid by voucher");
+
+        assertThat(store.cancels.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
+        assertThat(store.cancels.cancel(key("T-8"))).isEqualTo(new CancelledBeforeRequest(false));
+        accept("T-8", payment, retriedMinor);
+
+        assertThat(reportedCode("T-8")).isEqualTo(code);
+    }
+
+    @Test
+    void cancel_reports_that_operators_have_refunded_the_request() {
+        requests.record(key("shirt"), payment, 1_500L, "EUR", UNAVAILABLE);
+        makeFrom(item("shirt"), "desk-1", payment);
+
+        assertThat(store.cancels.cancel(key("shirt"))).isEqualTo(new CancelledBeforeRequest(true));
+    }
+
+    /** T-8 waits for the provider with 10.00, and is reused for 40.00. */
+    private UnpaidItem.Conflict conflictWithWaitingRequest() {
+        requests.record(key("T-8"), payment, 1_000L, "EUR", UNAVAILABLE);
+        requests.recordConflict(request("T-8", payment, 4_000), new IntakeResult.Conflict("the key is in use"));
+        return (UnpaidItem.Conflict) listed().getLast().item();
     }
 
     private void fail(String key) {

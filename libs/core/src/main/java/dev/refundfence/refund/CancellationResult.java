@@ -10,8 +10,13 @@ public sealed interface CancellationResult {
      */
     record Cancelled(RefundStatus status) implements CancellationResult {}
 
-    /** No refund has this key yet. If the request arrives later, its result is {@code cancelled} and it is never paid. */
-    record CancelledBeforeRequest() implements CancellationResult {}
+    /**
+     * No refund has this key yet. If the request arrives later, its result is {@code cancelled} and it is never paid.
+     *
+     * @param isTakenOver whether operators had taken the request out of the inbox, so that they may have refunded the customer under
+     *     another key
+     */
+    record CancelledBeforeRequest(boolean isTakenOver) implements CancellationResult {}
 
     /** It is too late to cancel, because the refund may have reached the provider. */
     record AlreadySent(RefundStatus status) implements CancellationResult {}
