@@ -5,11 +5,13 @@ import static io.temporal.api.enums.v1.WorkflowExecutionStatus.WORKFLOW_EXECUTIO
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.Guide;
 import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
@@ -18,6 +20,7 @@ import dev.refundfence.engine.intake.RejectedRequests;
 import dev.refundfence.engine.intake.RejectedRequests.RejectedRequest;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.CondaForge;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
@@ -35,6 +38,7 @@ import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,6 +137,42 @@ class RunOutcomesIT {
         setStripeDown(false);
         assertPaidOnce(run);
         assertThat(inbox()).isEmpty();
+    }
+
+    @Test
+    void deploy_guides_request_outlasts_an_outage_and_reports_a_reused_key(@TempDir Path shellFolder) throws Exception {
+        Path cli = CondaForge.TEMPORAL
+                .findOnPathOrInstall(Progress.printingTo(System.out))
+                .orElseGet(() -> abort("Temporal's CLI is not installed"));
+        var shell =
+                new Guide(shellFolder, Map.of("PATH", cli.getParent() + File.pathSeparator + System.getenv("PATH")));
+        String requestRefund = deployGuideCommand("--update-name accept");
+        shop.allowSendsTo("stripe", false);
+        setStripeDown(true);
+
+        assertThat(shell.run(requestRefund)).contains("provider_unavailable");
+
+        setStripeDown(false);
+        // The run has stored the refund without a second request.
+        awaitWaitingFor("paused");
+        assertThat(shell.run(requestRefund)).contains("already_accepted");
+        assertThat(shell.run(requestRefund.replace(payment, otherPayment))).contains("operation_key_conflict");
+
+        shop.allowSendsTo("stripe", true);
+        assertThat(shell.run(deployGuideCommand("temporal workflow execute --address")))
+                .contains("\"state\":\"succeeded\"");
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(100L);
+        assertThat(stripe.paidOrPendingAmounts(otherPayment)).isEmpty();
+    }
+
+    /** The commands of docs/how-to/deploy.md that contain this text, for this test's server, key and payment. */
+    private String deployGuideCommand(String text) throws IOException {
+        return Guide.block("deploy", text)
+                .replace("temporal.example:7233", stack.temporal().address())
+                .replace(
+                        "--namespace refunds", "--namespace " + stack.temporal().namespace())
+                .replace("return-1", key)
+                .replaceAll("order-1001|pi_…", payment);
     }
 
     @Test

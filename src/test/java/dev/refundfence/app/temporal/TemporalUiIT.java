@@ -231,6 +231,26 @@ class TemporalUiIT {
         assertThat(amountsPaid("4711")).containsExactly(1_000L);
     }
 
+    @Test
+    void temporal_ui_reports_a_reused_key_while_its_run_is_open_and_afterward() throws IOException {
+        shop.allowSendsTo("stripe", false);
+        WorkflowExecution first = startRefund("RMA-6");
+        awaitWaitingFor("RMA-6", "paused");
+        String otherAmount = Guide.block("start-a-workflow", "{\"caller\": \"shop\", \"operationKey\": \"RMA-102")
+                .replace("RMA-102", "RMA-6")
+                .replace("order-4711", "order-RMA-6");
+
+        ui.startWorkflow(workflowId("RMA-6"), otherAmount);
+        ui.assertShows("already running");
+
+        shop.allowSendsTo("stripe", true);
+        assertPaidOnce("RMA-6");
+        ui.startWorkflow(workflowId("RMA-6"), otherAmount);
+        awaitRunAfter(first, "RMA-6");
+        ui.open(workflowId("RMA-6")).assertShows("Failed", "operation_key_conflict");
+        assertThat(amountsPaid("RMA-6")).containsExactly(3_000L);
+    }
+
     /** Registers a payment, and starts the workflow that refunds 30.00 EUR of it. */
     private static WorkflowExecution startRefund(String key) {
         registerPayment(key);
